@@ -120,7 +120,8 @@ public final class ClusterClient {
    * request that a follower refuses is sent again on another connection, up to seven times.
    */
   public NodeClient at(URI url) {
-    return new NodeClient(url, access, NodeClient.USUAL_TIMEOUT, driver.mayBeBalancer(url));
+    return new NodeClient(
+        url, access, NodeClient.USUAL_TIMEOUT, driver.mayBeBalancer(url), driver.routeByName(url));
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.election.client;
 
 import io.election.api.internal.ConnectionFault;
+import io.election.api.internal.OtherAddresses.NotServed;
+import io.election.client.NodeException.Problem;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Objects;
@@ -10,8 +12,24 @@ import java.util.stream.Stream;
 final class ConnectionFailure {
 
   static final String NO_TLS = "no TLS connection: ";
+  private static final String ELSEWHERE = "; at another of its addresses: ";
 
   private ConnectionFailure() {}
+
+  /** Also tells what answered at another address of the host name, if anything did. */
+  static NodeException of(Throwable failure, URI url, NodeAccess access, Duration patience) {
+    String reason = inWords(failure, url, access, patience);
+    for (Throwable other : failure.getSuppressed()) {
+      if (other instanceof NotServed && other.getCause() instanceof NodeException refused) {
+        return new NodeException(
+            url, Problem.NO_ANSWER, reason + ELSEWHERE + refused.reason(), refused.refusal());
+      } else if (other instanceof NotServed && !ConnectionFault.of(other).isUnreachable()) {
+        return new NodeException(
+            url, Problem.NO_ANSWER, reason + ELSEWHERE + inWords(other, url, access, patience));
+      }
+    }
+    return new NodeException(url, Problem.NO_ANSWER, reason);
+  }
 
   /**
    * @param url that was asked

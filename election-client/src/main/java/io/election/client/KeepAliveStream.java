@@ -12,7 +12,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +36,11 @@ final class KeepAliveStream implements AutoCloseable {
    * @param membersVersion changes whenever the list of members does; empty if it is not known
    */
   record Answer(NamedResponse response, String membersVersion) {}
+
+  /** Gives the address for a new stream; null for the first one of the host name. */
+  interface Target {
+    @Nullable StandIn get() throws NodeException;
+  }
 
   // Guarded by this.
   private @Nullable Attachment attachment;
@@ -79,7 +83,7 @@ final class KeepAliveStream implements AutoCloseable {
    */
   @Nullable Answer exchange(
       URI url,
-      Supplier<@Nullable StandIn> standIn,
+      Target standIn,
       NodeAccess access,
       KeepAlive keepAlive,
       long waitEndNanos,

@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.internal.HostAddress;
+import io.election.api.internal.HostAddress.BlockingResolver;
 import io.election.client.internal.http.StandIn;
 import java.net.InetAddress;
 import java.net.URI;
@@ -25,17 +26,20 @@ final class KnownHosts {
   private static final int MOST_HOSTS = 64;
 
   private final Function<String, HostAddress> create;
+  private final BlockingResolver resolver;
   private final Duration patience;
 
   // Guarded by this.
   private final Map<String, HostAddress> hosts = new HashMap<>();
   private final Map<String, StandIn> standIns = new HashMap<>();
+  private final Map<URI, AnyAddress> routes = new HashMap<>();
   private long refreshAtNanos = Long.MIN_VALUE;
 
   /**
    * @param patience the longest wait for a look-up if an earlier one has succeeded
    */
-  KnownHosts(Function<String, HostAddress> create, Duration patience) {
+  KnownHosts(Function<String, HostAddress> create, BlockingResolver resolver, Duration patience) {
+    this.resolver = resolver;
     this.create = create;
     this.patience = patience;
   }
@@ -45,6 +49,7 @@ final class KnownHosts {
     List<String> names = urls.stream().map(URI::getHost).toList();
     hosts.keySet().retainAll(names);
     standIns.keySet().retainAll(names);
+    routes.keySet().retainAll(urls);
     urls.forEach(this::lookUp);
   }
 
@@ -76,6 +81,17 @@ final class KnownHosts {
         host,
         (same, last) ->
             last != null && last.address().equals(address) ? last : new StandIn(host, address));
+  }
+
+  /** Returns the route to the present addresses of the URL's host. */
+  synchronized Route routeByName(URI url) {
+    if (!HostAddress.needsDns(url.getHost())) {
+      return Route.BY_NAME;
+    }
+    if (routes.size() > MOST_HOSTS) {
+      routes.clear();
+    }
+    return routes.computeIfAbsent(url, same -> new AnyAddress(url, resolver));
   }
 
   /** Whether a new connection to this URL still waits for a name server. */

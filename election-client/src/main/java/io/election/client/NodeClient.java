@@ -9,7 +9,6 @@ import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.internal.http.JacksonTrees;
 import io.election.client.internal.http.NodeJson;
-import io.election.client.internal.http.StandIn;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -55,7 +54,7 @@ public final class NodeClient {
    * @param timeout the longest wait for a connection, and again for the answer
    */
   public NodeClient(URI url, NodeAccess access, Duration timeout) {
-    this(url, access, timeout, false);
+    this(url, access, timeout, false, Route.BY_NAME);
   }
 
   /**
@@ -63,18 +62,10 @@ public final class NodeClient {
    *
    * @param mayBeBalancer whether a connection to a follower is closed, and a request that only the
    *     leader takes is then sent on another one
+   * @param route serves all but streams
    */
-  NodeClient(URI url, NodeAccess access, Duration timeout, boolean mayBeBalancer) {
-    this(url, access, timeout, mayBeBalancer, null);
-  }
-
-  NodeClient(
-      URI url,
-      NodeAccess access,
-      Duration timeout,
-      boolean mayBeBalancer,
-      @Nullable StandIn standIn) {
-    this.http = new NodeHttp(url, access, mayBeBalancer, standIn);
+  NodeClient(URI url, NodeAccess access, Duration timeout, boolean mayBeBalancer, Route route) {
+    this.http = new NodeHttp(url, access, mayBeBalancer, route);
     this.url = url;
     this.access = access;
     this.timeout = timeout;

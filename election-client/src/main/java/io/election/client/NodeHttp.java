@@ -2,6 +2,7 @@ package io.election.client;
 
 import io.election.api.internal.HostAddress;
 import io.election.api.internal.OperatorSignature;
+import io.election.api.internal.OtherAddresses.NotServed;
 import io.election.api.json.JsonValue;
 import io.election.api.transport.SharedSecret;
 import io.election.client.NodeException.Problem;
@@ -16,6 +17,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import javax.net.ssl.HttpsURLConnection;
@@ -46,8 +48,7 @@ final class NodeHttp {
   /** Whether another connection to the URL may reach another node. */
   private final boolean mayBeBalancer;
 
-  /** Replaces the host name in all but streams; null if that is looked up. */
-  private final @Nullable StandIn standIn;
+  private final Route route;
 
   record Answer(int httpStatus, byte[] body, @Nullable Long uptimeNanos) {
 
@@ -56,20 +57,33 @@ final class NodeHttp {
     }
   }
 
-  NodeHttp(URI url, NodeAccess access, boolean mayBeBalancer, @Nullable StandIn standIn) {
+  NodeHttp(URI url, NodeAccess access, boolean mayBeBalancer, Route route) {
     this.url = url;
     this.access = access;
     this.mayBeBalancer = mayBeBalancer;
-    this.standIn = standIn;
+    this.route = route;
   }
 
   Map<String, String> csrfHeaders(Duration timeout) throws NodeException {
+    Map<String, String> headers = new HashMap<>();
+    routed(
+        timeout,
+        (standIn, connectTimeout) -> {
+          HttpURLConnection connection = create(standIn, "/election/csrf", connectTimeout, timeout);
+          Answer offer = receive(connect(connection), answer -> false);
+          headers.putAll(CsrfHeaders.of(NodeJson.object(offer.body()), connection));
+          return offer;
+        });
+    return headers;
+  }
+
+  private Answer routed(Duration patience, Route.Request request) throws NodeException {
     try {
-      HttpURLConnection connection = connect("/election/csrf", timeout);
-      Answer offer = receive(connection, answer -> false);
-      return CsrfHeaders.of(NodeJson.object(offer.body()), connection);
-    } catch (IOException exception) {
-      throw noAnswer(ConnectionFailure.inWords(exception, url, access, timeout));
+      return route.send(patience, request);
+    } catch (HttpRetryException redirected) {
+      throw noAnswer(NO_NODE + " (HTTP " + redirected.responseCode() + ")");
+    } catch (IOException failure) {
+      throw ConnectionFailure.of(failure, url, access, patience);
     }
   }
 
@@ -104,25 +118,29 @@ final class NodeHttp {
       Duration patience,
       Map<String, String> headers)
       throws NodeException {
-    try {
-      byte[] body = bytesOf(order);
-      HttpURLConnection connection = prepare(method, path, order, patience);
-      headers.forEach(connection::setRequestProperty);
-      connection.setFixedLengthStreamingMode(body.length);
-      send(connection, body);
-      if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
-        return receive(connection, this::isRefusalOfFollower);
-      }
-    } catch (HttpRetryException loginRefused) {
-      if (loginRefused.responseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
-        throw noAnswer(NO_NODE + " (HTTP " + loginRefused.responseCode() + ")");
-      }
-    } catch (IOException exception) {
-      throw noAnswer(ConnectionFailure.inWords(exception, url, access, patience));
-    }
-    // The JDK drops the text of a 401 to a streamed request. The node has done nothing, and says
-    // why once more.
-    return exchange(method, path, order, patience);
+    return routed(
+        patience,
+        (standIn, connectTimeout) -> {
+          try {
+            byte[] body = bytesOf(order);
+            HttpURLConnection connection =
+                prepare(standIn, method, path, order, connectTimeout, patience);
+            headers.forEach(connection::setRequestProperty);
+            connection.setFixedLengthStreamingMode(body.length);
+            send(connection, body);
+            if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+              return receive(connection, this::isRefusalOfFollower);
+            }
+          } catch (HttpRetryException loginRefused) {
+            if (loginRefused.responseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+              throw loginRefused;
+            }
+          }
+          // The JDK drops the text of a 401 to a streamed request. The node has done nothing, and
+          // says why once more.
+          return repeatable(method, path, order, patience, this::isRefusalOfFollower)
+              .send(standIn, connectTimeout);
+        });
   }
 
   /**
@@ -142,21 +160,41 @@ final class NodeHttp {
       Duration patience,
       Predicate<Answer> isOfFollower)
       throws NodeException {
-    try {
-      HttpURLConnection connection = prepare(method, path, order, patience);
-      if (order != null) {
+    return routed(patience, repeatable(method, path, order, patience, isOfFollower));
+  }
+
+  private Route.Request repeatable(
+      String method,
+      String path,
+      @Nullable JsonValue order,
+      Duration patience,
+      Predicate<Answer> isOfFollower) {
+    return (standIn, connectTimeout) -> {
+      HttpURLConnection connection =
+          prepare(standIn, method, path, order, connectTimeout, patience);
+      if (order == null) {
+        connect(connection);
+      } else {
         send(connection, bytesOf(order));
       }
       return receive(connection, isOfFollower);
-    } catch (IOException exception) {
-      throw noAnswer(ConnectionFailure.inWords(exception, url, access, patience));
+    };
+  }
+
+  /** Connects in a step of its own, after whose failure nothing has been sent. */
+  private static HttpURLConnection connect(HttpURLConnection connection) throws NotServed {
+    try {
+      connection.connect();
+      return connection;
+    } catch (IOException failure) {
+      throw new NotServed(failure);
     }
   }
 
   private static void send(HttpURLConnection connection, byte[] body) throws IOException {
     connection.setRequestProperty("Content-Type", "application/json");
     connection.setDoOutput(true);
-    try (OutputStream out = connection.getOutputStream()) {
+    try (OutputStream out = connect(connection).getOutputStream()) {
       out.write(body);
     }
   }
@@ -190,16 +228,26 @@ final class NodeHttp {
 
   /** Signs the request if there is a secret, and the node offers a challenge. */
   private HttpURLConnection prepare(
-      String method, String path, @Nullable JsonValue order, Duration patience) throws IOException {
-    HttpURLConnection connection = connect(path, patience);
+      @Nullable StandIn standIn,
+      String method,
+      String path,
+      @Nullable JsonValue order,
+      Duration connectTimeout,
+      Duration patience)
+      throws IOException {
+    HttpURLConnection connection = create(standIn, path, connectTimeout, patience);
     connection.setRequestMethod(method);
     SharedSecret secret = access.operatorSecret();
     if (secret != null) {
-      Duration wait =
-          patience.compareTo(LONGEST_WAIT_FOR_CHALLENGE) < 0
-              ? patience
-              : LONGEST_WAIT_FOR_CHALLENGE;
-      Answer offer = receive(connect(OperatorSignature.CHALLENGE_PATH, wait), answer -> false);
+      Answer offer =
+          receive(
+              connect(
+                  create(
+                      standIn,
+                      OperatorSignature.CHALLENGE_PATH,
+                      forChallenge(connectTimeout),
+                      forChallenge(patience))),
+              answer -> false);
       String challenge = NodeJson.object(offer.body()).get("challenge").text();
       if (challenge.matches("[0-9a-f]{32}")) {
         connection.setRequestProperty(
@@ -210,12 +258,18 @@ final class NodeHttp {
     return connection;
   }
 
-  private HttpURLConnection connect(String path, Duration patience) throws IOException {
+  private static Duration forChallenge(Duration wait) {
+    return wait.compareTo(LONGEST_WAIT_FOR_CHALLENGE) < 0 ? wait : LONGEST_WAIT_FOR_CHALLENGE;
+  }
+
+  private HttpURLConnection create(
+      @Nullable StandIn standIn, String path, Duration connectTimeout, Duration patience)
+      throws IOException {
     URI base = standIn == null ? url : HostAddress.at(standIn.address(), url);
     // A node is asked directly: a proxy meant for the Internet does not know it.
     HttpURLConnection connection =
         (HttpURLConnection) URI.create(base + path).toURL().openConnection(Proxy.NO_PROXY);
-    connection.setConnectTimeout((int) patience.toMillis());
+    connection.setConnectTimeout((int) connectTimeout.toMillis());
     connection.setReadTimeout((int) patience.toMillis());
     connection.setInstanceFollowRedirects(false);
     access.applyTo(connection, url);

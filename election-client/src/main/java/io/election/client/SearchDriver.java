@@ -118,6 +118,7 @@ final class SearchDriver {
     this.hosts =
         new KnownHosts(
             host -> HostAddress.of(host, resolver, threads),
+            resolver,
             patience.dividedBy(LOOKUPS_IN_PATIENCE));
     this.access = listAccess == null ? NodeAccess.ANONYMOUS : listAccess;
     this.readsLists = listAccess != null;
@@ -230,10 +231,7 @@ final class SearchDriver {
           readGivenList(lister);
         }
         if (isChecked) {
-          requireCluster(attempt.url(), access);
-        } else if (readsLists && !isLeader && standInFor(attempt.url()) != null) {
-          // K21: the name may have left this address, so it counts as a learned one.
-          requireCluster(attempt.url(), access.onlyAt(List.of()));
+          requireCluster(attempt.url());
         }
         return call.send(attempt);
       } catch (NodeException failure) {
@@ -295,38 +293,17 @@ final class SearchDriver {
     }
   }
 
-  /**
-   * K9: another cluster may have taken a learned address over, and would grant the same names. A
-   * listed member gets the login for this check only if it demands one. A node that refuses to show
-   * its status also refuses a session, which is then tried.
-   *
-   * @param first as whom the node is asked first
-   */
-  private void requireCluster(URI url, NodeAccess first) throws NodeException {
-    String expectedId;
-    synchronized (finder) {
-      expectedId = clusterId;
-    }
-    if (expectedId == null) {
-      return;
-    }
-    StandIn standIn = standInFor(url);
-    NodeReply reply = new NodeClient(url, first, patience, false, standIn).ask();
-    NodeAccess trusted = listed.accessAt(url);
-    if (isLoginRefused(reply) && first.withholdsLoginAt(url) && !trusted.withholdsLoginAt(url)) {
-      reply = new NodeClient(url, trusted, patience, false, standIn).ask();
-    }
-    if (reply instanceof NodeReply.Answered node && !expectedId.equals(node.status().clusterId())) {
-      throw new NodeException(url, Problem.NO_ANSWER, "the node belongs to another cluster");
-    }
-    if (reply instanceof NodeReply.Unanswered silence && !isLoginRefused(reply)) {
-      throw silence.failure();
-    }
+  /** K9: a listed member gets the login for this check only if it demands one. */
+  private void requireCluster(URI url) throws NodeException {
+    StandIn remembered = rememberedFor(url);
+    check(url, access, listed.accessAt(url), patience)
+        .requireAtLearned(remembered == null ? routeByName(url) : Route.to(remembered));
   }
 
-  private static boolean isLoginRefused(NodeReply reply) {
-    return reply instanceof NodeReply.Unanswered silence
-        && silence.failure().problem() == Problem.LOGIN_REFUSED;
+  private ClusterCheck check(URI url, NodeAccess first, NodeAccess trusted, Duration timeout) {
+    synchronized (finder) {
+      return new ClusterCheck(url, clusterId, first, trusted, timeout);
+    }
   }
 
   private void readMembers(URI url, String version) {
@@ -385,31 +362,64 @@ final class SearchDriver {
 
   private NodeClient.@Nullable Status statusAt(URI url, NodeAccess as) {
     try {
-      return new NodeClient(url, as, patience, false, standInFor(url)).askForStatus();
+      return new NodeClient(url, as, patience, false, routeTo(url, as, patience)).askForStatus();
     } catch (NodeException unanswered) {
       return null;
     }
   }
 
-  /** Returns a client for one request. It may wait briefly for a look-up. */
-  NodeClient clientAt(URI url, NodeAccess as, Duration timeout) {
-    return new NodeClient(url, as, timeout, mayBeBalancer(url), standInFor(url));
+  /** Returns a client for one request. It may wait briefly for a look-up, and for a check. */
+  NodeClient clientAt(URI url, NodeAccess as, Duration timeout) throws NodeException {
+    return new NodeClient(url, as, timeout, mayBeBalancer(url), routeTo(url, as, timeout));
   }
 
-  /** The same outside a search, where only the known leader's last good address is trusted. */
-  NodeClient clientOfLeaderAt(URI url, NodeAccess as) {
-    boolean isLeader;
+  /** The same outside a search, where only the known leader's last good address is used. */
+  NodeClient clientOfLeaderAt(URI url, NodeAccess as) throws NodeException {
+    return isLeaderAt(url)
+        ? clientAt(url, as, patience)
+        : new NodeClient(url, as, patience, mayBeBalancer(url), routeByName(url));
+  }
+
+  private boolean isLeaderAt(URI url) {
     synchronized (finder) {
-      isLeader = finder.isLeaderAt(url);
+      return finder.isLeaderAt(url);
     }
-    return new NodeClient(url, as, patience, mayBeBalancer(url), isLeader ? standInFor(url) : null);
+  }
+
+  private Route routeTo(URI url, NodeAccess as, Duration timeout) throws NodeException {
+    StandIn remembered = provenFor(url, as, timeout);
+    return remembered == null ? routeByName(url) : Route.to(remembered);
+  }
+
+  /** See {@link KnownHosts#routeByName}. */
+  Route routeByName(URI url) {
+    return hosts.routeByName(url);
+  }
+
+  /** Returns the address for a new stream; null for the first one of the host name. */
+  @Nullable StandIn standInFor(URI url, NodeAccess as) throws NodeException {
+    StandIn remembered = provenFor(url, as, patience);
+    return remembered == null && routeByName(url) instanceof AnyAddress any
+        ? any.inUse()
+        : remembered;
+  }
+
+  /** K21: the JDK hides when it connects anew, so the node is checked before each request. */
+  private @Nullable StandIn provenFor(URI url, NodeAccess as, Duration timeout)
+      throws NodeException {
+    StandIn remembered = rememberedFor(url);
+    if (remembered != null) {
+      check(url, isLeaderAt(url) ? as : as.onlyAt(List.of()), as, timeout)
+          .requireAtRemembered(remembered);
+    }
+    return remembered;
   }
 
   /**
    * K21: returns the last good address of a member while look-ups fail or are slow, else null. A
    * balancer may route by the host name, so it gets none.
    */
-  @Nullable StandIn standInFor(URI url) {
+  @Nullable StandIn rememberedFor(URI url) {
     return mayBeBalancer(url) ? null : hosts.standInFor(url);
   }
 

@@ -48,7 +48,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
       long waitEndNanos = System.nanoTime() + waitNanos;
       KeepAliveStream.Answer answer =
           stream.exchange(
-              url, () -> driver.standInFor(url), access, keepAlive, waitEndNanos, patience);
+              url, () -> driver.standInFor(url, access), access, keepAlive, waitEndNanos, patience);
       if (answer != null) {
         return new Done<>(answer::response, true, answer.membersVersion());
       }
@@ -60,14 +60,16 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
   private Outcome<Reply> sendAsRequest(
       URI url, NodeAccess access, long waitNanos, Duration patience) throws NodeException {
     String path = SessionJson.path(request);
+    long waitEndNanos = System.nanoTime() + waitNanos;
+    NodeClient node = driver.clientAt(url, access, patience);
+    // A look-up or a check takes its time from the wait, so the answer is due as early as ever.
+    long leftNanos = KeepAliveStream.nanosUntil(waitEndNanos);
     NodeHttp.Answer answer =
-        driver
-            .clientAt(url, access, patience)
-            .exchange(
-                method(),
-                path,
-                SessionJson.write(Polls.copy(request, waitNanos)),
-                patience.plusNanos(waitNanos));
+        node.exchange(
+            method(),
+            path,
+            SessionJson.write(Polls.copy(request, leftNanos)),
+            patience.plusNanos(leftNanos));
     if (answer.isDone()) {
       NamedResponse response = read(url, answer);
       if (request instanceof KeepAlive keepAlive) {

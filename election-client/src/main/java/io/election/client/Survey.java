@@ -67,7 +67,9 @@ public record Survey(List<NodeReply> replies) {
 
   /** Looks the host up first, so that a slow name server is not taken for a silent node. */
   private static NodeReply ask(URI url, NodeAccess access, Set<URI> resolving) {
+    Route route = Route.BY_NAME;
     if (HostAddress.needsDns(url.getHost())) {
+      route = new AnyAddress(url, InetAddress::getAllByName);
       resolving.add(url);
       try {
         InetAddress.getAllByName(url.getHost());
@@ -76,7 +78,7 @@ public record Survey(List<NodeReply> replies) {
       }
       resolving.remove(url);
     }
-    return NodeClient.of(url, access).ask();
+    return new NodeClient(url, access, NodeClient.USUAL_TIMEOUT, false, route).ask();
   }
 
   private static NodeReply reply(URI url, Future<NodeReply> asked, boolean awaitsDns)

@@ -34,9 +34,12 @@ class KnownHostsTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final URI NODE = URI.create("http://n1.invalid:7101");
+  private static final String OURS =
+      ScriptedNodes.leading(1, 7).replace("127.0.0.1:1", NODE.getAuthority());
 
   private final List<CompletableFuture<InetAddress>> lookups = new ArrayList<>();
-  private final KnownHosts hosts = new KnownHosts(this::scripted, Duration.ZERO);
+  private final KnownHosts hosts =
+      new KnownHosts(this::scripted, host -> new InetAddress[0], Duration.ZERO);
 
   private HostAddress scripted(String host) {
     return new HostAddress(
@@ -67,7 +70,9 @@ class KnownHostsTest {
   void aNameThatResolvesIsUsedAsItIs() {
     KnownHosts prompt =
         new KnownHosts(
-            host -> new HostAddress(host, () -> CompletableFuture.completedFuture(LOOPBACK)), LONG);
+            host -> new HostAddress(host, () -> CompletableFuture.completedFuture(LOOPBACK)),
+            host -> new InetAddress[0],
+            LONG);
 
     assertThat(prompt.standInFor(NODE)).isNull();
     assertThat(prompt.standInFor(NODE)).isNull();
@@ -110,12 +115,12 @@ class KnownHostsTest {
 
   private static NodeClient viaStandIn(ScriptedNode node, NodeAccess access) {
     URI url = URI.create("https://n1.invalid:" + node.port());
-    return new NodeClient(url, access, LONG, false, new StandIn("n1.invalid", LOOPBACK));
+    return new NodeClient(url, access, LONG, false, Route.to(new StandIn("n1.invalid", LOOPBACK)));
   }
 
   @Test
   void aSearchReachesAMemberWhoseNameNoLongerResolves() throws Exception {
-    try (ScriptedNode node = new ScriptedNode().says(ScriptedNodes.leading(1, 7))) {
+    try (ScriptedNode node = new ScriptedNode().says(OURS)) {
       SearchDriver driver = driverWithoutDns(node);
       assertThat(search(driver).answer()).isEqualTo(1);
 
@@ -126,11 +131,41 @@ class KnownHostsTest {
 
   @Test
   void anotherClusterAtTheLastGoodAddressGetsNeitherRequestNorLogin() throws Exception {
-    try (ScriptedNode node =
-        new ScriptedNode().says(ScriptedNodes.leading(1, 7).replace("local", "other"))) {
+    try (ScriptedNode node = new ScriptedNode().says(OURS.replace("local", "other"))) {
       assertThatThrownBy(search(driverWithoutDns(node))::orFollowersAnswer)
           .hasMessageContaining("belongs to another cluster");
       assertThat(node.lastAuthorization()).isEqualTo("none");
+    }
+  }
+
+  @Test
+  void aNodeWithTheSameClusterIdThatReplacesTheLeaderIsRefusedByItsHostName() throws Exception {
+    try (ScriptedNode node = new ScriptedNode().says(OURS)) {
+      SearchDriver driver = driverWithoutDns(node);
+      assertThat(search(driver).answer()).isOne();
+
+      node.says(OURS.replace("n1.invalid", "other.invalid"));
+
+      URI url = driver.likelyLeader();
+      assertThatThrownBy(() -> driver.standInFor(url, NodeAccess.ANONYMOUS))
+          .hasMessageContaining("has another name");
+      assertThatThrownBy(search(driver)::orFollowersAnswer)
+          .hasMessageContaining("has another name");
+    }
+  }
+
+  @Test
+  void protectedReadsGetTheLoginAndARefusalCountsAsSilence() throws Exception {
+    try (ScriptedNode node = new ScriptedNode().says(OURS).knowsOnly("Bearer secret")) {
+      SearchDriver driver = driverWithoutDns(node);
+      assertThat(search(driver).answer()).isOne();
+
+      node.knowsOnly("Bearer other");
+
+      assertThatThrownBy(search(driver)::orFollowersAnswer)
+          .isInstanceOfSatisfying(
+              NodeException.class,
+              failure -> assertThat(failure.problem()).isEqualTo(NodeException.Problem.NO_ANSWER));
     }
   }
 
@@ -151,7 +186,7 @@ class KnownHostsTest {
             });
     String members = ScriptedNodes.leading(1, 7).replace("127.0.0.1:1", url.getAuthority());
     driver.learn(url, NodeStatus.read(JsonValue.parse(members.getBytes(UTF_8))));
-    await("a look-up fails", () -> driver.standInFor(url) != null);
+    await("a look-up fails", () -> driver.rememberedFor(url) != null);
     return driver;
   }
 

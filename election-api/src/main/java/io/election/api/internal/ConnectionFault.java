@@ -125,6 +125,11 @@ public enum ConnectionFault {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
   }
 
+  /** Whether no TCP connection to a known address came about. */
+  public boolean isUnreachable() {
+    return this == REFUSED || this == NO_ROUTE || this == NO_CONNECTION;
+  }
+
   /** Returns the cause in a few words; empty if only the exception can tell it. */
   public String words() {
     return words;
