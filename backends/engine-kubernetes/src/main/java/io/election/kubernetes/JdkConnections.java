@@ -2,6 +2,8 @@ package io.election.kubernetes;
 
 import io.election.api.internal.HostAddress;
 import io.election.api.internal.HostAddress.BlockingResolver;
+import io.election.api.internal.OtherAddresses;
+import io.election.api.internal.OtherAddresses.NotServed;
 import io.election.api.thread.DaemonThreads;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -18,9 +20,11 @@ import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketResponse;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
@@ -36,6 +40,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +70,9 @@ final class JdkConnections
   private final java.net.http.HttpClient jdk;
 
   /** Null if the API server has no host name, or a proxy looks it up. */
+  private final @Nullable OtherAddresses others;
+
+  /** Also null without verified TLS, since nothing else shows who has an old address now. */
   private final @Nullable HostAddress host;
 
   private final Duration lookupPatience;
@@ -73,7 +81,11 @@ final class JdkConnections
       Settings settings, java.net.http.HttpClient.Builder jdk, @Nullable String host) {
     super(settings, new AtomicBoolean());
     this.jdk = jdk.executor(steps).build();
-    this.host = host == null ? null : HostAddress.of(host, settings.resolver, senders);
+    this.others = host == null ? null : new OtherAddresses(host, settings.resolver);
+    this.host =
+        host == null || !settings.isVerified
+            ? null
+            : HostAddress.of(host, settings.resolver, senders);
     this.lookupPatience = this.jdk.connectTimeout().orElse(Duration.ZERO).dividedBy(LOOKUPS_IN_TTL);
   }
 
@@ -86,13 +98,14 @@ final class JdkConnections
     return new HttpClient.Factory() {
       @Override
       public Settings newBuilder() {
-        return new Settings(this, resolver, null);
+        return new Settings(this, resolver, null, false);
       }
 
       @Override
       public Settings newBuilder(Config cluster) {
-        Settings settings =
-            new Settings(this, resolver, URI.create(cluster.getMasterUrl()).getHost());
+        URI server = URI.create(cluster.getMasterUrl());
+        boolean isVerified = "https".equals(server.getScheme()) && !cluster.isTrustCerts();
+        Settings settings = new Settings(this, resolver, server.getHost(), isVerified);
         HttpClientUtils.applyCommonConfiguration(cluster, settings, this);
         return settings;
       }
@@ -108,7 +121,15 @@ final class JdkConnections
   @Override
   public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-    return CompletableFuture.supplyAsync(() -> send(request, consumer), senders);
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return send(request, consumer);
+          } catch (IOException failure) {
+            throw new CompletionException(failure);
+          }
+        },
+        senders);
   }
 
   /**
@@ -116,22 +137,48 @@ final class JdkConnections
    * last good address replaces the name while look-ups fail or are slow.
    */
   private HttpResponse<AsyncBody> send(
-      StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+      StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer)
+      throws IOException {
     InetAddress standIn = host == null ? null : host.standIn(lookupPatience);
     if (standIn != null) {
       HttpResponse<AsyncBody> response =
           send(request, HostAddress.at(standIn, request.uri()), consumer);
-      if (String.valueOf(response.header("Content-Type")).contains("json")) {
+      if (isJson(response)) {
         return response;
       }
       // A gateway that routes by the host name has answered, and its 404 says nothing of a Lease.
       response.body().cancel();
     }
-    return send(request, request.uri(), consumer);
+    if (others == null) {
+      return send(request, request.uri(), consumer);
+    }
+    // The JDK's client has one timeout for all its connections.
+    return others.call(
+        Duration.ZERO,
+        (address, unused) ->
+            address == null
+                ? send(request, request.uri(), consumer)
+                : requireApiServer(
+                    send(request, HostAddress.at(address, request.uri()), consumer)));
+  }
+
+  private static boolean isJson(HttpResponse<?> response) {
+    return String.valueOf(response.header("Content-Type")).contains("json");
+  }
+
+  /** K22: the refusal of a gateway leaves the request to the next address. */
+  private static HttpResponse<AsyncBody> requireApiServer(HttpResponse<AsyncBody> response)
+      throws NotServed {
+    if (response.code() / 100 == 4 && !isJson(response)) {
+      response.body().cancel();
+      throw new NotServed(new IOException("HTTP " + response.code()));
+    }
+    return response;
   }
 
   private HttpResponse<AsyncBody> send(
-      StandardHttpRequest request, URI url, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+      StandardHttpRequest request, URI url, AsyncBody.Consumer<List<ByteBuffer>> consumer)
+      throws IOException {
     java.net.http.HttpRequest.Builder built = java.net.http.HttpRequest.newBuilder(url);
     request.headers().forEach((name, values) -> values.forEach(value -> built.header(name, value)));
     if (request.getTimeout() != null) {
@@ -146,8 +193,8 @@ final class JdkConnections
       Body body = new Body(consumer);
       response.body().subscribe(body);
       return new Response(request, response.statusCode(), response.headers().map(), body);
-    } catch (IOException failure) {
-      throw new CompletionException(failure);
+    } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException notSent) {
+      throw new NotServed(notSent);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
       throw new CompletionException(closing);
@@ -183,16 +230,22 @@ final class JdkConnections
 
     private final BlockingResolver resolver;
     private final @Nullable String host;
+    private final boolean isVerified;
 
-    private Settings(HttpClient.Factory factory, BlockingResolver resolver, @Nullable String host) {
+    private Settings(
+        HttpClient.Factory factory,
+        BlockingResolver resolver,
+        @Nullable String host,
+        boolean isVerified) {
       super(factory);
       this.resolver = resolver;
       this.host = host;
+      this.isVerified = isVerified;
     }
 
     @Override
     protected Settings newInstance(HttpClient.Factory factory) {
-      return new Settings(factory, resolver, host);
+      return new Settings(factory, resolver, host, isVerified);
     }
 
     @Override
