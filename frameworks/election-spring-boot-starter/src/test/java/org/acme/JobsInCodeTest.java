@@ -478,12 +478,16 @@ class JobsInCodeTest {
   @Test
   void longWindowsAreReadAndSurprisingInputIsReported(CapturedOutput output) {
     awaitRecord(
-        replica(Options.class, "election.control=write", "election.schedule.threads=1"),
+        replica(
+            Options.class,
+            "election.control=write",
+            "election.await-scheduled-methods=all",
+            "election.schedule.threads=1"),
         job -> job.id().equals("shop/shop/bill"));
 
     assertThat(logged(output, "write the id without 'shop/'")).hasSize(1);
     assertThat(logged(output, "has no effect on its schedule")).hasSize(1);
-    assertThat(logged(output, "has no effect outside Quarkus")).hasSize(1);
+    assertThat(logged(output, "has no effect outside Quarkus")).hasSize(2);
     assertThat(logged(output, "Jakarta EE; set spring.task.scheduling.pool.size")).hasSize(1);
   }
 }

@@ -402,6 +402,11 @@ public final class ElectionRuntime {
     return elections.usesLocks() ? otherWork.ended() : CompletableFuture.completedFuture(null);
   }
 
+  /** Returns whether the application holds names on demand, or has the key for that. */
+  public boolean usesLocks() {
+    return elections.usesLocks();
+  }
+
   /** Returns how much longer a stop that has begun grants locks at most. */
   public synchronized Duration lockTimeLeft() {
     return drain == null ? Duration.ZERO : drain.lockTimeLeft();

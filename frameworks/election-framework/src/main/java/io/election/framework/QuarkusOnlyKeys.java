@@ -14,13 +14,17 @@ final class QuarkusOnlyKeys {
   static void warn(Settings settings) {
     for (String key :
         List.of("election.control", "election.control-interface", "election.dashboard")) {
-      if (isChanged(settings, key)) {
-        QueuedLogger.create()
-            .log(
-                Level.WARNING,
-                key
-                    + " has no effect outside Quarkus; in Spring Boot, expose the endpoint election and set management.endpoint.election.access, and in Jakarta EE inject ElectionAdmin");
-      }
+      warn(
+          settings,
+          key,
+          "in Spring Boot, expose the endpoint election and set management.endpoint.election.access, and in Jakarta EE inject ElectionAdmin");
+    }
+    warn(settings, "election.await-scheduled-methods", "remove it");
+  }
+
+  private static void warn(Settings settings, String key, String remedy) {
+    if (isChanged(settings, key)) {
+      QueuedLogger.create().log(Level.WARNING, key + " has no effect outside Quarkus; " + remedy);
     }
   }
 

@@ -172,6 +172,15 @@ public interface ElectionKeys {
   ConfigValue parallelAsyncCalls();
 
   /**
+   * The {@code @Scheduled} methods without {@code @LeaderOnly} for which a stop of Quarkus waits,
+   * if the application uses locks. {@code locking}: those that have asked for a lock, before the
+   * observers of {@code ShutdownEvent}. {@code all}: every running one, after these observers.
+   */
+  // Spring: unused
+  @WithDefault("locking")
+  ConfigValue awaitScheduledMethods();
+
+  /**
    * {@code true}: a first leader waits up to 10 s for prompt answers before it takes its lease. It
    * does not in Quarkus tests and dev mode.
    */

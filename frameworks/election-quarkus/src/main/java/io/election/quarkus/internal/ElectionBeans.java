@@ -205,6 +205,11 @@ public class ElectionBeans {
     return application.existing().filter(ElectionRuntime::keepsLocks).isPresent();
   }
 
+  /** See {@link ElectionRuntime#usesLocks}. */
+  public boolean usesLocks() {
+    return application.existing().filter(ElectionRuntime::usesLocks).isPresent();
+  }
+
   /** O10: keeps the locks for a firing that is no job, until the result is completed. */
   public CompletableFuture<Void> beginPlainFiring() {
     return plainFirings.begin();

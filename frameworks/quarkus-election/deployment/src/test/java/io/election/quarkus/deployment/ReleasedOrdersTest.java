@@ -3,6 +3,7 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.election.fixtures.LogLines;
 import io.quarkus.test.QuarkusUnitTest;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Stops an application while its scheduled methods run (rule O10). */
 class ReleasedOrdersTest {
 
+  private static final LogLines LOG = LogLines.open();
+
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
       ReleasedPrograms.of("orders")
@@ -19,6 +22,14 @@ class ReleasedOrdersTest {
           .setAfterUndeployListener(ReleasedOrdersTest::assertResults);
 
   private static void assertResults() {
+    LOG.close();
+    assertThat(LOG.told())
+        .filteredOn(line -> line.contains("election.await-scheduled-methods=all"))
+        // This method returns just as its observer does.
+        .filteredOn(line -> !line.contains("Refunds"))
+        .singleElement()
+        .asString()
+        .contains("WARN", "org.acme.orders.Poller#poll still runs");
     assertThat(
             Stream.of(
                     "orders.marked",

@@ -74,6 +74,9 @@ interface EditorKeys {
   @WithDefault("false")
   boolean parallelAsyncCalls();
 
+  @WithDefault("locking")
+  String awaitScheduledMethods();
+
   @WithDefault("true")
   boolean warmUp();
 

@@ -54,9 +54,9 @@ public class JobInvokers {
   private final ElectionBeans beans;
   private final PlainFirings plain;
 
-  JobInvokers(ElectionBeans beans) {
+  JobInvokers(ElectionBeans beans, Config config) {
     this.beans = beans;
-    this.plain = new PlainFirings(beans);
+    this.plain = new PlainFirings(beans, AwaitedMethods.of(config));
   }
 
   /** A proxy also passes on the methods that a later Quarkus adds. */
@@ -132,7 +132,7 @@ public class JobInvokers {
           ShutdownDelayInitiatedEvent shutdown,
       @Any Instance<Scheduler> schedulers,
       Config config) {
-    if (plain.anyTakesLocks() && KeyValues.haveNode(config)) {
+    if (plain.needsEarlyPause() && KeyValues.haveNode(config)) {
       List<Scheduler> paused = pause(schedulers);
       beans.stopAllButLocks();
       paused.forEach(Scheduler::resume);
@@ -150,6 +150,13 @@ public class JobInvokers {
           // In dev mode and tests, the drain has not begun yet.
           beans.stopAllButLocks();
         });
+  }
+
+  void afterObservers(
+      @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(ElectionBeans.END_OF_LOCKS - 1)
+          ShutdownEvent shutdown,
+      @Any Instance<Scheduler> schedulers) {
+    plain.afterObservers(() -> pause(schedulers));
   }
 
   private static List<Scheduler> pause(Instance<Scheduler> schedulers) {

@@ -19,8 +19,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The running firings of scheduled methods that are no jobs. A stop waits for those whose method
- * has ever asked for a lock, and then refuses locks to all of them (rule O10). Safe for use by any
+ * The running firings of scheduled methods that are no jobs. By default, a stop waits for those
+ * whose method has ever asked for a lock, and then refuses locks to all of them (rule O10). With
+ * {@link AwaitedMethods#ALL}, each firing only keeps the locks from ending. Safe for use by any
  * thread.
  */
 final class PlainFirings {
@@ -28,13 +29,15 @@ final class PlainFirings {
   private static final String IN_CONTEXT = Firing.class.getName();
 
   private final ElectionBeans beans;
+  private final boolean awaitsAll;
 
   // Guarded by this.
   private final Set<String> lockingMethods = new HashSet<>();
   private final Set<Firing> running = new HashSet<>();
+  private final Set<String> warned = new HashSet<>();
   private boolean isClosed;
 
-  /** The firings that a stop waits for. Each value keeps the locks of a Raft member. */
+  /** The firings that a stop waits for. Each value keeps the locks from ending. */
   private final Map<Firing, CompletableFuture<Void>> awaited = new HashMap<>();
 
   private final class Firing {
@@ -49,8 +52,9 @@ final class PlainFirings {
     }
   }
 
-  PlainFirings(ElectionBeans beans) {
+  PlainFirings(ElectionBeans beans, AwaitedMethods choice) {
     this.beans = beans;
+    this.awaitsAll = choice == AwaitedMethods.ALL;
   }
 
   /** Runs a firing, which lasts until its result has ended. */
@@ -74,11 +78,11 @@ final class PlainFirings {
 
   private synchronized void begin(Firing firing) {
     running.add(firing);
-    awaitIfLocking(firing);
+    awaitIfChosen(firing);
   }
 
-  private void awaitIfLocking(Firing firing) {
-    if (!isClosed && lockingMethods.contains(firing.method)) {
+  private void awaitIfChosen(Firing firing) {
+    if (awaitsAll || (!isClosed && lockingMethods.contains(firing.method))) {
       awaited.computeIfAbsent(firing, first -> beans.beginPlainFiring());
     }
   }
@@ -95,9 +99,9 @@ final class PlainFirings {
     }
   }
 
-  /** Returns whether a running firing is of a method that has ever asked for a lock. */
-  synchronized boolean anyTakesLocks() {
-    return !awaited.isEmpty();
+  /** Returns whether a running firing must see a paused scheduler before the observers. */
+  synchronized boolean needsEarlyPause() {
+    return !awaitsAll && !awaited.isEmpty();
   }
 
   /** Notes that the calling thread asks for a lock, and returns false if a stop refuses it that. */
@@ -119,7 +123,7 @@ final class PlainFirings {
       return true;
     }
     if (lockingMethods.add(firing.method)) {
-      running.forEach(this::awaitIfLocking);
+      running.forEach(this::awaitIfChosen);
     }
     // Work that has begun under a lock goes on.
     return !isClosed || LeaderCall.find().isPresent();
@@ -131,6 +135,9 @@ final class PlainFirings {
    * @param beginStop runs first, unless no method has ever asked for a lock
    */
   void close(Runnable beginStop) {
+    if (awaitsAll) {
+      return;
+    }
     synchronized (this) {
       if (lockingMethods.isEmpty()) {
         isClosed = true;
@@ -144,10 +151,9 @@ final class PlainFirings {
       awaitEnd(time.dividedBy(5).multipliedBy(4));
       isClosed = true;
       if (!time.isZero()) {
-        awaited.keySet().stream()
-            .map(firing -> firing.method)
-            .distinct()
-            .forEach(PlainFirings::warn);
+        warn(
+            awaited.keySet(),
+            " has held up the stop, and gets no further lock; let it return when Scheduler.isRunning() is false, raise election.drain-timeout, or set election.await-scheduled-methods=all if an observer ends it");
       }
       // They may still have to note the result of their last lock.
       awaitEnd(time.dividedBy(10));
@@ -168,11 +174,30 @@ final class PlainFirings {
     }
   }
 
-  private static void warn(String method) {
-    QueuedLogger.create()
-        .log(
-            Level.WARNING,
-            method
-                + " has held up the stop, and gets no further lock; let it return when Scheduler.isRunning() is false, or raise election.drain-timeout");
+  /** Prepares the end of the locks for the firings that have outlasted the observers. */
+  void afterObservers(Runnable pause) {
+    Set<Firing> left;
+    synchronized (this) {
+      left = Set.copyOf(running);
+    }
+    if (left.isEmpty() || !beans.usesLocks()) {
+      return;
+    }
+    if (awaitsAll) {
+      // A firing that began while the stop waits for another one would lose its locks halfway.
+      pause.run();
+    } else {
+      warn(
+          left,
+          " still runs after the observers of ShutdownEvent, so it gets no lock and Quarkus may interrupt it; if it must finish, wait for it in an observer, or set election.await-scheduled-methods=all");
+    }
+  }
+
+  private synchronized void warn(Set<Firing> firings, String text) {
+    for (Firing firing : firings) {
+      if (warned.add(firing.method)) {
+        QueuedLogger.create().log(Level.WARNING, firing.method + text);
+      }
+    }
   }
 }
