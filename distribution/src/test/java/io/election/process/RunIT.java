@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code run} with a real program beside a node whose every word is the test's. */
 @Timeout(120)
@@ -109,6 +110,7 @@ class RunIT {
             .isNegative();
       }
       assertThat(run.exitCode()).isEqualTo(128 + 9);
+      assertThat(run.errors()).containsOnlyOnce("got SIGKILL").contains("stop run itself");
     }
   }
 
@@ -153,6 +155,47 @@ class RunIT {
 
       assertThat(run.exitCode()).isEqualTo(7);
       assertThat(run.output()).contains("cleaned up");
+    }
+  }
+
+  /** The second program is a wrapper, which SIGTERM ends at once. */
+  @ParameterizedTest
+  @ValueSource(strings = {"exec sh script", "sh script; exit"})
+  void theCommandsOfATrapGetNoSigterm(String program) throws Exception {
+    Files.writeString(
+        directory.resolve("script"),
+        "trap 'sleep 1.2 && echo cleaned up; exit' TERM; sleep 1000 & "
+            + started("shell")
+            + "wait");
+
+    assertThat(outputAfterAHandOver(program)).isEqualTo("cleaned up\n");
+  }
+
+  /** A shell runs its trap only after its command, which here is newer than the last search. */
+  @Test
+  void aCommandThatHasJustStartedGetsSigterm() throws Exception {
+    String script = "trap 'echo cleaned up; exit' TERM; sleep 0.3; sh -c '%s exec sleep 1000'";
+
+    assertThat(outputAfterAHandOver(script.formatted(started("shell")))).isEqualTo("cleaned up\n");
+  }
+
+  @Test
+  void aCommandThatATrapLeavesBehindGetsSigterm() throws Exception {
+    String script = "trap 'trap - TERM; sleep 1000 & echo left; exit' TERM; sleep 1000 & %s wait";
+
+    assertThat(outputAfterAHandOver(script.formatted(started("shell")))).isEqualTo("left\n");
+  }
+
+  private String outputAfterAHandOver(String script) throws Exception {
+    node.lead();
+    try (LoggedProcess run = run("sh", "-c", script)) {
+      treeOf("shell");
+
+      node.stopWork(LEASE);
+
+      run.exitCode();
+      assertThat(run.errors()).doesNotContain("SIGKILL");
+      return run.output();
     }
   }
 
@@ -275,6 +318,7 @@ class RunIT {
       }
       run.signal("CONT");
       assertThat(run.exitCode()).isEqualTo(128 + 9);
+      assertThat(run.errors()).containsOnlyOnce("got SIGKILL");
     }
   }
 

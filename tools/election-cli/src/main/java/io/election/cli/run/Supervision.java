@@ -32,6 +32,11 @@ final class Supervision implements AutoCloseable {
 
   private static final Duration SHORTEST_BLINK = Duration.ofMillis(1);
 
+  /** SIGTERM waits for the list of processes for at most this part of the time until SIGKILL. */
+  private static final int PART_FOR_LIST = 4;
+
+  private static final int KILLED = 128 + 9;
+
   private final WorkProgram program;
   private final WorkPermit permit;
   private final LongSupplier clock;
@@ -206,26 +211,57 @@ final class Supervision implements AutoCloseable {
     process.onExit().thenRun(this::lookUp);
     boolean toldToEnd = false;
     boolean toldToDie = false;
+    boolean killed = false;
+    long askedNanos = 0;
     while (!all.isGone()) {
       boolean wasAlive = process.isAlive();
-      if (!wasAlive) {
-        refuseToLeave(all.others());
-      }
-      Order order = permit.orderAt(clock.getAsLong());
-      if (order == Order.KILL && !toldToDie) {
+      long left = wasAlive ? 0 : all.others();
+      refuseToLeave(left);
+      long nowNanos = clock.getAsLong();
+      Order order = permit.orderAt(nowNanos);
+      boolean kills = order == Order.KILL && !toldToDie;
+      if (kills) {
         toldToDie = true;
         all.kill();
       } else if (order == Order.END && !toldToEnd) {
+        askedNanos = nowNanos;
         all.askToEnd();
+      }
+      if (order == Order.END && isListLate(askedNanos, nowNanos)) {
+        all.askWithoutList();
       }
       if (order != Order.GO_ON && !toldToEnd) {
         toldToEnd = true;
         wasStopped = wasAlive;
         notices.say(permit.whyItEnds().orElseThrow() + ": " + program.name() + " is stopped");
       }
+      if (kills && (wasAlive || left > 0)) {
+        killed = true;
+        reportKill();
+      }
       await(toldToDie ? LONGEST_BLINK.toNanos() : permit.nanosToNextOrder(clock.getAsLong()));
     }
+    if (!killed
+        && process.exitValue() == KILLED
+        && permit.orderAt(clock.getAsLong()) == Order.KILL) {
+      // The guard has killed it while this process stood still.
+      reportKill();
+    }
     return process.exitValue();
+  }
+
+  /** Whether the time for the list is over before this thread next reads the clock. */
+  private boolean isListLate(long askedNanos, long nowNanos) {
+    long waited = nowNanos - askedNanos;
+    return waited + LONGEST_BLINK.toNanos()
+        > (waited + permit.nanosToNextOrder(nowNanos)) / PART_FOR_LIST;
+  }
+
+  private void reportKill() {
+    notices.say(
+        program.name()
+            + " or one of its processes did not end in time, and got SIGKILL; before a planned"
+            + " hand-over, stop run itself with SIGTERM, which waits for the program");
   }
 
   /** What the program leaves behind would have nobody to stop it. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,18 +34,28 @@ final class WorkTree {
   static final String MARK = "ELECTION_RUN";
 
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+  private static final Duration BETWEEN_LAST_LOOKS = Duration.ofMillis(50);
   private static final Duration BETWEEN_KILLS = Duration.ofMillis(5);
   private static final Path PROCESSES = Path.of("/proc");
 
   private final Process root;
   private final byte[] marked;
   private final Runnable whenGone;
-  private final Set<ProcessHandle> known = ConcurrentHashMap.newKeySet();
+
+  /** Numbers the processes as they are found, which puts a parent before its children. */
+  private final Map<ProcessHandle, Long> numbers = new ConcurrentHashMap<>();
+
+  private final Set<ProcessHandle> known = numbers.keySet();
+
+  /** The processes that have got SIGTERM. */
+  private final Set<ProcessHandle> asked = ConcurrentHashMap.newKeySet();
 
   /** Has a permit for each reason to search at once. */
   private final Semaphore due = new Semaphore(0);
 
+  private long found;
   private volatile boolean ending;
+  private volatile boolean listed;
   private volatile boolean killing;
   private volatile boolean gone;
 
@@ -70,18 +81,18 @@ final class WorkTree {
   private void searchUntilGone() {
     try {
       while (!gone) {
-        due.tryAcquire((killing ? BETWEEN_KILLS : BETWEEN_LOOKS).toNanos(), TimeUnit.NANOSECONDS);
+        due.tryAcquire(pause().toNanos(), TimeUnit.NANOSECONDS);
         due.drainPermits();
         boolean rootHasEnded = !root.isAlive();
-        Set<ProcessHandle> before = Set.copyOf(known);
+        // While a process handles SIGTERM, new processes may be its clean-up.
+        boolean asks = ending && (!listed || asked.stream().noneMatch(WorkTree::runs));
         look();
         addMarked();
         if (killing) {
           known.forEach(ProcessHandle::destroyForcibly);
-        } else if (ending) {
-          known.stream()
-              .filter(process -> !before.contains(process))
-              .forEach(ProcessHandle::destroy);
+        } else if (asks) {
+          ask(parentsFirst());
+          listed = true;
         }
         gone = rootHasEnded && others() == 0;
       }
@@ -91,14 +102,26 @@ final class WorkTree {
     }
   }
 
+  private Duration pause() {
+    if (killing) {
+      return BETWEEN_KILLS;
+    }
+    // Only the end of the first process wakes the search.
+    return ending && !root.isAlive() ? BETWEEN_LAST_LOOKS : BETWEEN_LOOKS;
+  }
+
+  private void add(ProcessHandle process) {
+    numbers.putIfAbsent(process, found++);
+  }
+
   /** Remembers who is a descendant now: later their parent may be gone. */
   private void look() {
     known.removeIf(process -> !process.isAlive());
-    root.descendants().forEach(known::add);
+    root.descendants().forEach(this::add);
     for (ProcessHandle process : List.copyOf(known)) {
       if (process.parent().filter(this::belongs).isEmpty()) {
         // It was left behind by its parent, and what it starts is no descendant of the first one.
-        process.descendants().forEach(known::add);
+        process.descendants().forEach(this::add);
       }
     }
   }
@@ -107,12 +130,41 @@ final class WorkTree {
     return process.pid() == root.pid() || known.contains(process);
   }
 
-  /** Sends SIGTERM to all, each once: now to those who are known, then to those who are found. */
+  /**
+   * Makes the search list the processes, and then send SIGTERM to each once. Processes that start
+   * later get it when the listed ones have ended.
+   */
   void askToEnd() {
     ending = true;
-    root.destroy();
-    known.forEach(ProcessHandle::destroy);
     due.release();
+  }
+
+  /**
+   * Sends SIGTERM to the known processes if the list of {@link #askToEnd} is late. The rest of that
+   * list gets it when the list is complete.
+   */
+  void askWithoutList() {
+    // Read first, because a search after the list may add a clean-up.
+    List<ProcessHandle> processes = parentsFirst();
+    if (!listed) {
+      ask(processes);
+    }
+  }
+
+  /** A script whose command ended before its own signal came would start the next command. */
+  private List<ProcessHandle> parentsFirst() {
+    return Stream.concat(
+            Stream.of(root.toHandle()),
+            numbers.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey))
+        .toList();
+  }
+
+  private void ask(List<ProcessHandle> processes) {
+    for (ProcessHandle process : processes) {
+      if (asked.add(process)) {
+        process.destroy();
+      }
+    }
   }
 
   /** Sends SIGKILL to all: now to those who are known, then to those who are found. */
@@ -143,7 +195,7 @@ final class WorkTree {
       for (Path process : processes) {
         long id = Long.parseLong(process.getFileName().toString());
         if (id != root.pid() && isMarked(process)) {
-          ProcessHandle.of(id).ifPresent(known::add);
+          ProcessHandle.of(id).ifPresent(this::add);
         }
       }
     } catch (IOException | DirectoryIteratorException exception) {
