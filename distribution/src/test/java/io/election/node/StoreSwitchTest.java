@@ -29,8 +29,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -113,15 +111,15 @@ class StoreSwitchTest {
   }
 
   @Test
-  @DisabledOnOs(
-      value = OS.WINDOWS,
-      disabledReason = "H2 keeps the file open, so the directory cannot be deleted there")
   void aDamagedDatabaseBesideAnOlderRecordIsReportedAsDamaged() throws Exception {
     save(FILE, EARLIER, 0);
     save(H2, STATE, 60_000);
     Files.write(recordOf(H2), Arrays.copyOf(Files.readAllBytes(recordOf(H2)), 8192));
 
     assertThatThrownBy(() -> start(H2)).hasMessageStartingWith(recordOf(H2) + " is damaged");
+    try (FileChannel tool = FileChannel.open(recordOf(H2), StandardOpenOption.WRITE)) {
+      assertThat(tool.tryLock()).as("H2 has closed the file").isNotNull();
+    }
   }
 
   @Test

@@ -56,13 +56,7 @@ public record StoreSwitch(
     if (failure.problem() != Problem.FOREIGN && source.wasUsedLast(location.directory())) {
       throw failure;
     }
-    ElectionStore store;
-    try {
-      store = chosen.open(location);
-    } catch (StoreException own) {
-      // H2 keeps a damaged file locked after the move has failed to read it.
-      throw own.problem() == Problem.IN_USE ? failure : own;
-    }
+    ElectionStore store = chosen.open(location);
     NodeLog.warn(
         "node %s uses store %s and ignores the record in store %s, whose tokens may be higher: %s",
         location.nodeId(),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.election.api.internal.DiskSync;
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
+import io.election.storage.h2.internal.ClosingFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class DatabaseFile {
   private final NodeDirectory directory;
   private final String fileSystem;
   private final Path path;
-  private final String url;
+  private final String address;
 
   DatabaseFile(NodeDirectory directory, String fileSystem) {
     this(directory, fileSystem, NAME);
@@ -59,8 +60,7 @@ final class DatabaseFile {
     this.fileSystem = fileSystem;
     this.path = directory.file(name);
     String nameForH2 = name.substring(0, name.length() - SUFFIX.length());
-    this.url =
-        "jdbc:h2:" + fileSystem + directory.file(nameForH2).toAbsolutePath().normalize() + SETTINGS;
+    this.address = fileSystem + directory.file(nameForH2).toAbsolutePath().normalize() + SETTINGS;
   }
 
   Path path() {
@@ -74,7 +74,7 @@ final class DatabaseFile {
    */
   Connection connect(boolean mustExist) throws StoreException {
     JdbcDataSource source = new JdbcDataSource();
-    source.setURL(mustExist ? url + ";IFEXISTS=TRUE" : url);
+    source.setURL("jdbc:h2:" + address + (mustExist ? ";IFEXISTS=TRUE" : ""));
     Connection connection = null;
     boolean ready = false;
     try {
@@ -99,12 +99,11 @@ final class DatabaseFile {
    */
   Optional<EarlierTable> readEarlier() throws StoreException {
     try {
-      // H2 keeps a damaged file locked after it failed to open it read-only, so it gets no others.
       if (!Files.exists(path)
           || !Files.readString(path, ISO_8859_1).contains(EarlierTable.DEFINITION)) {
         return Optional.empty();
       }
-      try (Connection connection = readOnly().getConnection()) {
+      try (Connection connection = ClosingFileSystem.connect(readOnly())) {
         return Optional.of(EarlierTable.in(connection, path));
       }
     } catch (IOException | SQLException | RuntimeException e) {
@@ -118,7 +117,7 @@ final class DatabaseFile {
     if (earlier.isPresent()) {
       return earlier.get();
     }
-    try (Connection connection = readOnly().getConnection()) {
+    try (Connection connection = ClosingFileSystem.connect(readOnly())) {
       new Schema(readOnly(), path).check(true);
       return new RecordTable(connection)
           .read()
@@ -130,7 +129,8 @@ final class DatabaseFile {
 
   private JdbcDataSource readOnly() {
     JdbcDataSource source = new JdbcDataSource();
-    source.setURL(url + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r");
+    source.setURL(
+        "jdbc:h2:" + ClosingFileSystem.PREFIX + address + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r");
     return source;
   }
 
