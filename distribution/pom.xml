@@ -255,6 +255,33 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Packs the jar again where the documentation says. Quarkus puts the size of an uncompressed entry behind
+           its data, which ZipInputStream and `jar u` refuse. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>put-node-jar-in-place</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="built" value="${project.build.directory}/node.jar"/>
+                <delete file="${built}.new"/>
+                <zip destfile="${built}.new" compress="false" encoding="UTF-8" zip64Mode="never">
+                  <!-- JarInputStream looks for the manifest only at the beginning. -->
+                  <zipfileset src="${built}" includes="META-INF/MANIFEST.MF"/>
+                  <zipfileset src="${built}" excludes="META-INF/MANIFEST.MF" defaultexcludes="false"/>
+                </zip>
+                <move file="${built}.new" tofile="${project.basedir}/node.jar"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Lists the libraries in node.jar with their licences. The template fails if a licence has no text. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -336,26 +363,6 @@
                   <directory>${project.basedir}/..</directory>
                   <includes>
                     <include>LICENSE</include>
-                  </includes>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-          <!-- The jar that people run lies where the documentation says. -->
-          <execution>
-            <id>put-node-jar-in-place</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.basedir}</outputDirectory>
-              <overwrite>true</overwrite>
-              <resources>
-                <resource>
-                  <directory>${project.build.directory}</directory>
-                  <includes>
-                    <include>node.jar</include>
                   </includes>
                 </resource>
               </resources>
@@ -473,6 +480,16 @@
                 <quarkus.jib.use-current-timestamp>false</quarkus.jib.use-current-timestamp>
               </systemProperties>
             </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>put-node-jar-in-place</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

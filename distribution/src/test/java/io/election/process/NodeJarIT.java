@@ -14,6 +14,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,21 @@ class NodeJarIT {
   void lookLikeTheRepositoryRoot() throws IOException {
     Files.createDirectory(directory.resolve("distribution"));
     Files.createSymbolicLink(directory.resolve("distribution/node.jar"), NodeJar.PATH);
+  }
+
+  @Test
+  void theToolsOfTheJdkCanReadAndUpdateIt() throws IOException {
+    try (JarInputStream jar = new JarInputStream(Files.newInputStream(NodeJar.PATH))) {
+      assertThat(jar.getManifest().getMainAttributes().getValue("Main-Class"))
+          .isEqualTo("io.election.node.Main");
+    }
+    Files.copy(NodeJar.PATH, directory.resolve("copy.jar"));
+    Files.writeString(directory.resolve("added.txt"), "added");
+
+    LoggedProcess.run(directory, List.of(LocalHost.jdk("jar"), "uf", "copy.jar", "added.txt"));
+
+    assertThat(LoggedProcess.run(directory, LocalHost.java("-jar", "copy.jar", "--help")))
+        .contains("status");
   }
 
   /** On the ports that the documentation names, which everybody on this machine shares. */
