@@ -90,6 +90,19 @@ class PlugInsTest {
   }
 
   @Test
+  void theLogNamesATransportAndItsLackOfCrashNotification() {
+    try (LogLines log = LogLines.open()) {
+      node().build().close();
+
+      assertThat(log.told())
+          .filteredOn(line -> line.contains("node 1 uses transport pigeon"))
+          .singleElement()
+          .asString()
+          .contains("crash notification is off", "does not implement bequeath");
+    }
+  }
+
+  @Test
   void aFactoryMayRefuseItsKeys() {
     failures.put(
         "mine configure",

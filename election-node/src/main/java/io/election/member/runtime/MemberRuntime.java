@@ -199,6 +199,7 @@ public final class MemberRuntime implements AutoCloseable {
       }
       metrics.show(warnings, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
       metrics.showStore(() -> loop.storeTrouble() != null);
+      PlugIns.announce(transport, configuration);
       ready = true;
     } catch (StoreException refused) {
       throw PlugIns.refused(configuration.storage(), refused);

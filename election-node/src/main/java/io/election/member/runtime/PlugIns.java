@@ -3,6 +3,9 @@ package io.election.member.runtime;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.transport.Bequest;
+import io.election.api.transport.LastWords;
+import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.member.keys.KeyFormat;
 import io.election.member.keys.PlugInKeys;
@@ -42,6 +45,31 @@ public final class PlugIns {
     keys.ofTransports().refuseOthersThan(names(all, PeerTransportFactory::name));
     configure("transport", name, keys.ofTransports(), transport::configure);
     return transport;
+  }
+
+  /** Logs a transport of the user's own, and whether the node lacks crash notification on it. */
+  static void announce(PeerTransport transport, NodeConfiguration node) {
+    if (KeyFormat.isOwnName(node.transport())) {
+      return;
+    }
+    String off = "; crash notification is off, so if this node dies, the others wait for a timeout";
+    String note = "";
+    if (lacksBequeath(transport)) {
+      note = off + ": the transport does not implement bequeath";
+    } else if (node.lastWords() == LastWords.OFF) {
+      note = off + ": see election.last-words";
+    }
+    NodeLog.info("node %s uses transport %s%s", node.nodeId(), node.transport(), note);
+  }
+
+  private static boolean lacksBequeath(PeerTransport transport) {
+    try {
+      return transport.getClass().getMethod("bequeath", Bequest.class).getDeclaringClass()
+          == PeerTransport.class;
+    } catch (NoSuchMethodException | LinkageError unknown) {
+      // Another of its methods may name a class of an optional jar.
+      return false;
+    }
   }
 
   /** A store that is installed but not chosen must not stop the node, whatever it throws. */
