@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Forwards connections to a port of the loopback interface, and stops doing so on request. */
-final class TcpRelay implements AutoCloseable {
+final class TcpRelay implements TransportRelay {
 
   private final ServerSocket server;
   private final int target;
@@ -31,21 +31,23 @@ final class TcpRelay implements AutoCloseable {
     start(this::accept);
   }
 
-  int port() {
+  @Override
+  public int port() {
     return server.getLocalPort();
   }
 
-  /** The connections that are open stay open, and carry nothing any more. New ones work. */
-  void silenceOpenConnections() {
+  @Override
+  public void silenceOpenConnections() {
     era.incrementAndGet();
   }
 
-  /** A connection is not read any more once it has carried this many bytes in one direction. */
-  void stallAfter(long bytes) {
+  @Override
+  public void stallAfter(long bytes) {
     mostBytes = bytes;
   }
 
-  boolean awaitStall(Duration patience) throws InterruptedException {
+  @Override
+  public boolean awaitStall(Duration patience) throws InterruptedException {
     return stalled.await(patience.toNanos(), TimeUnit.NANOSECONDS);
   }
 

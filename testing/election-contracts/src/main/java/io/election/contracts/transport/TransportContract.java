@@ -46,8 +46,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The promises of {@link PeerTransport}. Extend it and implement the two methods. Node 2 calls node
- * 1 over TCP on the loopback interface, through a relay that injects the faults.
+ * The promises of {@link PeerTransport}. Extend it and implement the two abstract methods. Node 2
+ * calls node 1 on the loopback interface, through a relay that injects the faults. A transport that
+ * does not use TCP also overrides {@link #openRelay}.
  */
 @Timeout(120)
 public abstract class TransportContract {
@@ -94,6 +95,27 @@ public abstract class TransportContract {
    * @return the port of node 1 on the loopback interface
    */
   protected abstract int serve(PeerRequestHandler handler);
+
+  /**
+   * Opens a relay on the loopback interface, by default for TCP. The contract closes it.
+   *
+   * @param listenPort the port to listen on; 0 for a free one
+   * @param targetPort the port that {@link #serve} has returned
+   * @since 0.8.0
+   */
+  protected TransportRelay openRelay(int listenPort, int targetPort) throws IOException {
+    return new TcpRelay(listenPort, targetPort);
+  }
+
+  /**
+   * Returns whether a call to a closed port is refused, as by default. Otherwise it must time out,
+   * as on an unconnected UDP socket.
+   *
+   * @since 0.8.0
+   */
+  protected boolean noticesClosedPorts() {
+    return true;
+  }
 
   @BeforeEach
   void startPeer() {
@@ -153,13 +175,13 @@ public abstract class TransportContract {
 
   @Test
   void aPeerIsCalledAgainAfterItsPortWasClosed() throws IOException {
-    PeerTransport transport = transport(PATIENCE);
+    PeerTransport transport = transport(noticesClosedPorts() ? PATIENCE : SHORT);
     int closedPort;
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       closedPort = socket.getLocalPort();
     }
     assertThat(failureOf(transport.send(peerAt(closedPort), HEARTBEAT)))
-        .isEqualTo(CallFailure.CONNECTION_REFUSED);
+        .isEqualTo(noticesClosedPorts() ? CallFailure.CONNECTION_REFUSED : CallFailure.TIMEOUT);
 
     relay(closedPort);
 
@@ -169,7 +191,7 @@ public abstract class TransportContract {
   @Test
   void aSilentConnectionIsReplaced() throws IOException {
     PeerTransport transport = transport(SHORT);
-    TcpRelay relay = relay(0);
+    TransportRelay relay = relay(0);
     awaitResponse(transport, peerAt(relay.port()));
 
     relay.silenceOpenConnections();
@@ -180,7 +202,7 @@ public abstract class TransportContract {
   @Test
   void sendDoesNotBlockAndEveryCallEndsWhenThePeerDoesNotRead() throws IOException {
     PeerTransport transport = transport(SHORT);
-    TcpRelay relay = relay(0);
+    TransportRelay relay = relay(0);
     relay.stallAfter(TableRequest.LONGEST_TEXT / 2);
     awaitResponse(transport, peerAt(relay.port()));
 
@@ -196,7 +218,7 @@ public abstract class TransportContract {
   @Test
   void aHeartbeatDoesNotWaitBehindATable() throws Exception {
     PeerTransport transport = transport(PATIENCE.multipliedBy(2));
-    TcpRelay relay = relay(0);
+    TransportRelay relay = relay(0);
     relay.stallAfter(TableRequest.LONGEST_TEXT / 2);
     CompletionStage<PeerResponse> table = transport.send(peerAt(relay.port()), TABLE);
     assertThat(relay.awaitStall(PATIENCE)).isTrue();
@@ -208,7 +230,7 @@ public abstract class TransportContract {
   @Test
   void aPeerThatHangsDelaysNoOther() throws Exception {
     PeerTransport transport = transport(PATIENCE.multipliedBy(2));
-    TcpRelay hanging = relay(0);
+    TransportRelay hanging = relay(0);
     hanging.stallAfter(0);
     CompletionStage<PeerResponse> call =
         transport.send(new Member(3, "127.0.0.1", hanging.port()), HEARTBEAT);
@@ -258,8 +280,8 @@ public abstract class TransportContract {
     return transport;
   }
 
-  private TcpRelay relay(int listenPort) throws IOException {
-    TcpRelay relay = new TcpRelay(listenPort, port);
+  private TransportRelay relay(int listenPort) throws IOException {
+    TransportRelay relay = openRelay(listenPort, port);
     resources.add(relay);
     return relay;
   }
