@@ -91,6 +91,28 @@ public final class Prometheus implements AutoCloseable {
             .collect(Collectors.joining()));
   }
 
+  /**
+   * Scrapes the loopback ports of each job from now on, as the instances JOB-1, JOB-2 and so on.
+   */
+  void scrapeJobs(Map<String, List<Integer>> ports) {
+    StringBuilder targets = new StringBuilder();
+    ports.forEach(
+        (job, ofJob) -> {
+          for (int index = 0; index < ofJob.size(); index++) {
+            targets.append(
+                "- {targets: ['127.0.0.1:%d'], labels: {job: %s, instance: %s-%d}}\n"
+                    .formatted(ofJob.get(index), job, job, index + 1));
+          }
+        });
+    write("targets.yml", targets.toString());
+  }
+
+  /** Waits until it answers queries, and returns its URL. */
+  String url() {
+    process.awaitOutput("Server is ready");
+    return "http://" + address;
+  }
+
   private void write(String file, String text) {
     try {
       Path next = Files.writeString(Files.createDirectories(directory).resolve("next"), text);
@@ -102,7 +124,6 @@ public final class Prometheus implements AutoCloseable {
 
   /** Returns the values by names such as {@code ElectionPeerUnreachable node=1 peer=3}. */
   Map<String, Double> query(String expression) {
-    process.awaitOutput("Server is ready");
     String answer =
         LoggedProcess.run(
             directory,
@@ -115,7 +136,7 @@ public final class Prometheus implements AutoCloseable {
                     "*",
                     "--data-urlencode",
                     "query=" + expression,
-                    "http://" + address + "/api/v1/query")));
+                    url() + "/api/v1/query")));
     Map<String, Double> values = new TreeMap<>();
     try {
       for (JsonNode series : JSON.readTree(answer).at("/data/result")) {
