@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>election.cli</module.name>
-    <slow.tests>CompletionCommandTest,GuardTest,NodeProcessTest,ReleasedJsonTest,WorkHealthTest</slow.tests>
+    <slow.tests>CompletionCommandTest,GuardTest,NodeProcessTest,ReleasedJsonTest,WorkHealthTest,WorkTreeTest</slow.tests>
   </properties>
 
   <dependencies>
