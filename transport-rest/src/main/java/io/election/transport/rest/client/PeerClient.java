@@ -74,6 +74,9 @@ final class PeerClient implements AutoCloseable {
   /** Where the peer has answered; null once a call has failed or a connection has closed. */
   private volatile @Nullable SocketAddress answeredAt;
 
+  /** The address that was chosen last; null if the peer has no host name. */
+  private volatile HostAddress.@Nullable Found chosenLast;
+
   /**
    * What a peer answers, an error too.
    *
@@ -200,10 +203,18 @@ final class PeerClient implements AutoCloseable {
             () ->
                 withServer(request, result)
                     .compose(chosen -> exchange(chosen, signature, body, result))
-                    .onSuccess(answer -> answeredAt = request.getServer())
+                    .onSuccess(answer -> answeredAt = hasMoved(answer) ? null : request.getServer())
                     .toCompletionStage())
         // A moment later the connection is free for the next call.
         .emitOn(eventLoop);
+  }
+
+  /** M7: a stranger at a former address answers too, and would keep this node there for good. */
+  private boolean hasMoved(Answer answer) {
+    HostAddress.Found found = chosenLast;
+    return found != null
+        && (!found.isCurrent() || answer.status() >= 400)
+        && host.hasLeft(found.address(), System.nanoTime());
   }
 
   /** M7: chooses the IP address. The host name stays in the request and in TLS. */
@@ -228,7 +239,11 @@ final class PeerClient implements AutoCloseable {
           Math.max(1, timeoutMillis * quarters / 4), timer -> host.stopWaitingFor(lookup));
     }
     return Future.fromCompletionStage(lookup)
-        .map(found -> found.address().getHostAddress())
+        .map(
+            found -> {
+              chosenLast = found;
+              return found.address().getHostAddress();
+            })
         .map(address -> request.setServer(SocketAddress.inetSocketAddress(peer.port(), address)));
   }
 

@@ -68,6 +68,14 @@ final class LoopbackServer implements AutoCloseable {
     return calls.take();
   }
 
+  /** Answers the next request, if one has arrived. */
+  void answerWaiting() {
+    Call call = calls.poll();
+    if (call != null) {
+      call.answer(200, "application/json", "{}");
+    }
+  }
+
   /** Waits until the other side has closed a connection, and returns how the read failed. */
   IOException awaitDisconnect() throws InterruptedException {
     return disconnects.take();

@@ -13,6 +13,7 @@ import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.fixtures.Awaiting;
 import io.election.transport.rest.Nodes;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.common.WithTestResource;
@@ -135,7 +136,7 @@ class NameLookUpTest {
 
   /** Rule M7. The name server never knows this name. */
   @Test
-  void theLastGoodAddressServesWhileALookUpHangs() throws Exception {
+  void theLastGoodAddressServesUntilALookUpLacksIt() throws Exception {
     List<CompletableFuture<InetAddress>> lookups = new CopyOnWriteArrayList<>();
     HostAddress host =
         new HostAddress(
@@ -164,7 +165,24 @@ class NameLookUpTest {
           answer.join();
           lookups.get(1).completeExceptionally(new UnknownHostException());
         }
-        assertThat(lookups).as("a peer that answers needs no look-up").hasSize(2);
+        assertThat(lookups)
+            .as("a peer that answers needs no look-up for each call")
+            .hasSizeLessThan(4);
+
+        InetAddress moved = InetAddress.getByAddress(new byte[] {127, 0, 0, 9});
+        Awaiting.await(
+            "a call goes to the new address, where nobody listens",
+            () -> {
+              lookups.forEach(lookup -> lookup.complete(moved));
+              CompletableFuture<?> answer = call(client);
+              Awaiting.await(
+                  "the call ends",
+                  () -> {
+                    server.answerWaiting();
+                    return answer.isDone();
+                  });
+              return answer.isCompletedExceptionally();
+            });
       }
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().join();
