@@ -29,8 +29,8 @@ final class AnyAddress implements Route {
     this.addresses = new OtherAddresses(url.getHost(), resolver);
   }
 
-  /** See {@link OtherAddresses#inUse}. */
-  @Nullable StandIn inUse() {
+  @Override
+  public @Nullable StandIn inUse() {
     InetAddress address = addresses.inUse();
     return address == null ? null : standIn(address);
   }

@@ -25,10 +25,12 @@ final class ConnectionFailure {
             url, Problem.NO_ANSWER, reason + ELSEWHERE + refused.reason(), refused.refusal());
       } else if (other instanceof NotServed && !ConnectionFault.of(other).isUnreachable()) {
         return new NodeException(
-            url, Problem.NO_ANSWER, reason + ELSEWHERE + inWords(other, url, access, patience));
+            url,
+            ConnectionFault.of(other),
+            reason + ELSEWHERE + inWords(other, url, access, patience));
       }
     }
-    return new NodeException(url, Problem.NO_ANSWER, reason);
+    return new NodeException(url, ConnectionFault.of(failure), reason);
   }
 
   /**
@@ -39,7 +41,7 @@ final class ConnectionFailure {
     ConnectionFault fault = ConnectionFault.of(failure);
     String cause = fault.describe(failure);
     return switch (fault) {
-      case UNKNOWN_HOST, SLOW_DNS, NO_ROUTE, NO_CONNECTION, REFUSED -> cause;
+      case UNKNOWN_HOST, SLOW_DNS, BEHIND_PROXY, NO_ROUTE, NO_CONNECTION, REFUSED -> cause;
       case SILENCE -> silence(patience);
       case UNTRUSTED_CERTIFICATE -> access.untrusted(cause);
       case NO_TLS -> NO_TLS + cause + "; ask it at http://" + url.getRawAuthority();
@@ -48,7 +50,11 @@ final class ConnectionFailure {
     };
   }
 
-  static String silence(Duration patience) {
+  static NodeException silence(URI url, Duration patience) {
+    return new NodeException(url, ConnectionFault.SILENCE, silence(patience));
+  }
+
+  private static String silence(Duration patience) {
     return ConnectionFault.SILENCE.words() + " within " + patience.toMillis() + " ms";
   }
 

@@ -1,8 +1,10 @@
 package io.election.client;
 
+import io.election.api.internal.HostAddress;
 import io.election.client.NodeException.Problem;
 import io.election.client.internal.http.LastBody;
 import io.election.client.internal.http.NodeJson;
+import io.election.client.internal.http.StandIn;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,17 +63,21 @@ final class EventReader implements AutoCloseable {
 
   static EventReader open(URI url, String path, NodeAccess access)
       throws NodeException, InterruptedException {
-    return open(url, path, access, NodeClient.LONGEST_SILENCE);
+    return open(url, null, path, access, NodeClient.LONGEST_SILENCE);
   }
 
   /** Opens a stream, and waits at most so long for the beginning of the answer. */
-  static EventReader open(URI url, String path, NodeAccess access, Duration patience)
+  static EventReader open(
+      URI url, @Nullable StandIn standIn, String path, NodeAccess access, Duration patience)
       throws NodeException, InterruptedException {
+    URI base = standIn == null ? url : HostAddress.at(standIn.address(), url);
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url + path)).header("Accept", "text/event-stream");
+        HttpRequest.newBuilder(URI.create(base + path)).header("Accept", "text/event-stream");
     access.applyTo(request, url);
     CompletableFuture<HttpResponse<InputStream>> asked =
-        access.client().sendAsync(request.build(), EventReader::bodyOf);
+        access
+            .client(standIn == null ? "" : url.getHost())
+            .sendAsync(request.build(), EventReader::bodyOf);
     try {
       HttpResponse<InputStream> response = asked.get(patience.toMillis(), TimeUnit.MILLISECONDS);
       String type = response.headers().firstValue("Content-Type").orElse("");
@@ -83,12 +89,9 @@ final class EventReader implements AutoCloseable {
       return reader;
     } catch (ExecutionException exception) {
       Throwable cause = Objects.requireNonNullElse(exception.getCause(), exception);
-      throw new NodeException(
-          url,
-          Problem.NO_ANSWER,
-          ConnectionFailure.inWords(cause, url, access, NodeAccess.CONNECT_TIMEOUT));
+      throw ConnectionFailure.of(cause, url, access, NodeAccess.CONNECT_TIMEOUT);
     } catch (TimeoutException exception) {
-      throw new NodeException(url, Problem.NO_ANSWER, ConnectionFailure.silence(patience));
+      throw ConnectionFailure.silence(url, patience);
     } finally {
       // Of no effect on an answer that has come.
       asked.cancel(true);

@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.api.internal.ConnectionFault;
 import io.election.api.json.JsonValue;
 import io.election.client.NodeException.Problem;
 import io.election.client.internal.http.NodeJson;
@@ -47,12 +48,21 @@ record HttpRefusal(URI url, String path, int httpStatus, JsonValue problem) {
   }
 
   /** What it says of the members has one beside its words, for programs. */
-  private String reason() {
+  String reason() {
     return problem.get("reason").text();
   }
 
+  /** Whether a gateway's error has come without the words that a node always adds. */
+  boolean isOfProxy() {
+    return httpStatus >= HttpURLConnection.HTTP_BAD_GATEWAY
+        && httpStatus <= HttpURLConnection.HTTP_GATEWAY_TIMEOUT
+        && !hasWords();
+  }
+
   String words() {
-    return hasWords() ? NodeJson.printable(problem.get("detail")) : "HTTP " + httpStatus;
+    return hasWords()
+        ? NodeJson.printable(problem.get("detail"))
+        : "HTTP " + httpStatus + (isOfProxy() ? ": " + ConnectionFault.BEHIND_PROXY.words() : "");
   }
 
   /**

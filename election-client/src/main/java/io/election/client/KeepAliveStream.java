@@ -112,10 +112,7 @@ final class KeepAliveStream implements AutoCloseable {
       answer = new Answer(SessionJson.read(keepAlive, json), json.get("members").text());
     } catch (SocketTimeoutException silence) {
       if (used != null) {
-        throw new NodeException(
-            url,
-            NodeException.Problem.NO_ANSWER,
-            ConnectionFailure.inWords(silence, url, access, patience));
+        throw ConnectionFailure.of(silence, url, access, patience);
       }
     } catch (IOException | IllegalArgumentException ended) {
       // A node ends each stream after a minute, and the next request shows whether it still leads.

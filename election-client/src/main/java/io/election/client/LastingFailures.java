@@ -4,6 +4,7 @@ import io.election.api.internal.ConnectionFault;
 import io.election.client.NodeException.Problem;
 import io.election.client.SearchDriver.Failed;
 import io.election.client.SearchDriver.Outcome;
+import io.election.client.internal.http.NodeFailure;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class LastingFailures {
 
   /** One fault shows in two ways, depending on whether the search or its attempt ends first. */
   private static String kindOf(NodeException failure) {
-    ConnectionFault fault = ConnectionFault.namedIn(failure.reason());
+    ConnectionFault fault = NodeFailure.faultOf(failure);
     if (fault == ConnectionFault.SILENCE || fault == ConnectionFault.NO_CONNECTION) {
       return "silence";
     }

@@ -86,7 +86,7 @@ final class MemberLine implements SessionKeeper.Line {
           ? SessionCall.outcome(response, otherLeader.get().orElse(null))
           : outcome;
     } catch (TimeoutException late) {
-      throw new NodeException(OWN_NODE, Problem.NO_ANSWER, ConnectionFailure.silence(patience));
+      throw ConnectionFailure.silence(OWN_NODE, patience);
     } catch (ExecutionException failed) {
       throw new NodeException(OWN_NODE, Problem.FAILED, String.valueOf(failed.getCause()));
     }

@@ -19,7 +19,10 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,7 +32,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +68,11 @@ public final class NodeAccess {
   /** For https; null for what Java has. */
   private final @Nullable Supplier<Tls> tls;
 
-  /** Made when it is first needed, which takes a while, and again for new certificates. */
-  private @Nullable HttpClient client;
+  /**
+   * By server name. Each is made when it is first needed, which takes a while, and again for new
+   * certificates.
+   */
+  private final Map<String, HttpClient> clients = new HashMap<>();
 
   /** One factory for all requests: a connection that is kept open is known by it. */
   private record Tls(SSLContext context, SSLSocketFactory sockets) {
@@ -311,7 +319,13 @@ public final class NodeAccess {
   /**
    * For requests that are prepared with {@link #applyTo(HttpRequest.Builder, URI)}; one for all.
    */
-  synchronized HttpClient client() {
+  HttpClient client() {
+    return client("");
+  }
+
+  /** The same for an IP address, at which TLS goes by this host name unless it is empty. */
+  synchronized HttpClient client(String serverName) {
+    HttpClient client = clients.get(serverName);
     SSLContext context = tls == null ? null : tls.get().context();
     if (client == null || (context != null && !context.equals(client.sslContext()))) {
       HttpClient.Builder builder =
@@ -323,7 +337,13 @@ public final class NodeAccess {
       if (context != null) {
         builder.sslContext(context);
       }
+      if (!serverName.isEmpty()) {
+        SSLParameters named = new SSLParameters();
+        named.setServerNames(List.of(new SNIHostName(serverName.replaceFirst("\\.$", ""))));
+        builder.sslParameters(named);
+      }
       client = builder.build();
+      clients.put(serverName, client);
     }
     return client;
   }

@@ -1,6 +1,8 @@
 package io.election.client;
 
 import io.election.api.Role;
+import io.election.api.internal.ConnectionFault;
+import io.election.api.internal.HostAddress;
 import io.election.api.json.JsonValue;
 import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
@@ -10,6 +12,7 @@ import io.election.client.NodeReply.Unanswered;
 import io.election.client.internal.http.JacksonTrees;
 import io.election.client.internal.http.NodeJson;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +65,6 @@ public final class NodeClient {
    *
    * @param mayBeBalancer whether a connection to a follower is closed, and a request that only the
    *     leader takes is then sent on another one
-   * @param route serves all but streams
    */
   NodeClient(URI url, NodeAccess access, Duration timeout, boolean mayBeBalancer, Route route) {
     this.http = new NodeHttp(url, access, mayBeBalancer, route);
@@ -76,9 +78,16 @@ public final class NodeClient {
     return of(url, NodeAccess.ANONYMOUS);
   }
 
-  /** Waits two seconds for an answer. */
+  /**
+   * Waits two seconds for an answer. If the first address of the host name is down, it reads from
+   * another one, but sends no order there.
+   */
   public static NodeClient of(URI url, NodeAccess access) {
-    return new NodeClient(url, access, USUAL_TIMEOUT);
+    Route route =
+        HostAddress.needsDns(url.getHost())
+            ? new AnyAddress(url, InetAddress::getAllByName)
+            : Route.BY_NAME;
+    return new NodeClient(url, access, USUAL_TIMEOUT, false, route);
   }
 
   /** What the node knows: {@code GET /election}. */
@@ -114,6 +123,9 @@ public final class NodeClient {
     JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, "/election", answer.httpStatus(), json);
+      if (refusal.isOfProxy()) {
+        throw new NodeException(url, ConnectionFault.BEHIND_PROXY, refusal.words());
+      }
       throw refusal.isOfLogin() && refusal.hasWords()
           ? refusal.explained(access)
           : http.noAnswer(
@@ -303,8 +315,7 @@ public final class NodeClient {
   public NamedElectionEvents electionEvents(String prefix)
       throws NodeException, InterruptedException {
     return new NamedElectionEvents(
-        EventReader.open(
-            url, "/elections/events?prefix=" + encoded(prefix), access, timeout.multipliedBy(2)));
+        http.events("/elections/events?prefix=" + encoded(prefix), timeout));
   }
 
   /**
@@ -381,8 +392,7 @@ public final class NodeClient {
 
   /** What happens to the node's leader, as it happens. */
   public NodeEvents events() throws NodeException, InterruptedException {
-    return new NodeEvents(
-        EventReader.open(url, "/election/events", access, timeout.multipliedBy(2)));
+    return new NodeEvents(http.events("/election/events", timeout));
   }
 
   /**

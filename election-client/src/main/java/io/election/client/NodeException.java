@@ -1,5 +1,7 @@
 package io.election.client;
 
+import io.election.api.internal.ConnectionFault;
+import io.election.client.internal.http.NodeFailure;
 import java.io.IOException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,23 @@ public final class NodeException extends IOException {
   }
 
   NodeException(URI url, Problem problem, String reason, @Nullable HttpRefusal refusal) {
-    super(url + ": " + reason);
+    this(url, problem, reason, refusal, ConnectionFault.OTHER);
+  }
+
+  /** The node was not reached. */
+  NodeException(URI url, ConnectionFault fault, String reason) {
+    this(url, Problem.NO_ANSWER, reason, null, fault);
+  }
+
+  private NodeException(
+      URI url,
+      Problem problem,
+      String reason,
+      @Nullable HttpRefusal refusal,
+      ConnectionFault fault) {
+    super(
+        url + ": " + reason,
+        new NodeFailure(url + ": " + reason, fault, refusal == null ? "" : refusal.reason()));
     this.refusal = refusal;
     this.url = url;
     this.problem = problem;

@@ -6,6 +6,7 @@ import io.election.api.internal.OtherAddresses.NotServed;
 import io.election.api.json.JsonValue;
 import io.election.api.transport.SharedSecret;
 import io.election.client.NodeException.Problem;
+import io.election.client.internal.http.NodeFailure;
 import io.election.client.internal.http.NodeJson;
 import io.election.client.internal.http.StandIn;
 import java.io.IOException;
@@ -67,6 +68,7 @@ final class NodeHttp {
   Map<String, String> csrfHeaders(Duration timeout) throws NodeException {
     Map<String, String> headers = new HashMap<>();
     routed(
+        Route.BY_NAME,
         timeout,
         (standIn, connectTimeout) -> {
           HttpURLConnection connection = create(standIn, "/election/csrf", connectTimeout, timeout);
@@ -77,9 +79,24 @@ final class NodeHttp {
     return headers;
   }
 
-  private Answer routed(Duration patience, Route.Request request) throws NodeException {
+  /** Opens a stream. At another address of the host name, a request has checked TLS before. */
+  EventReader events(String path, Duration timeout) throws NodeException, InterruptedException {
+    Duration patience = timeout.multipliedBy(2);
     try {
-      return route.send(patience, request);
+      return EventReader.open(url, route.inUse(), path, access, patience);
+    } catch (NodeException failure) {
+      if (!(route instanceof AnyAddress) || !NodeFailure.faultOf(failure).isUnreachable()) {
+        throw failure;
+      }
+      exchange("GET", "/election", null, timeout);
+      return EventReader.open(url, route.inUse(), path, access, patience);
+    }
+  }
+
+  private Answer routed(Route chosen, Duration patience, Route.Request request)
+      throws NodeException {
+    try {
+      return chosen.send(patience, request);
     } catch (HttpRetryException redirected) {
       throw noAnswer(NO_NODE + " (HTTP " + redirected.responseCode() + ")");
     } catch (IOException failure) {
@@ -118,7 +135,9 @@ final class NodeHttp {
       Duration patience,
       Map<String, String> headers)
       throws NodeException {
+    // K22: an order may be meant for this very node.
     return routed(
+        mayBeBalancer ? route : Route.BY_NAME,
         patience,
         (standIn, connectTimeout) -> {
           try {
@@ -160,7 +179,7 @@ final class NodeHttp {
       Duration patience,
       Predicate<Answer> isOfFollower)
       throws NodeException {
-    return routed(patience, repeatable(method, path, order, patience, isOfFollower));
+    return routed(route, patience, repeatable(method, path, order, patience, isOfFollower));
   }
 
   private Route.Request repeatable(

@@ -24,6 +24,11 @@ interface Route {
 
   Answer send(Duration connectTimeout, Request request) throws IOException;
 
+  /** Returns the address that serves in place of the host name's first; null if none does. */
+  default @Nullable StandIn inUse() {
+    return null;
+  }
+
   static Route to(StandIn standIn) {
     return (timeout, request) -> request.send(standIn, timeout);
   }

@@ -179,7 +179,11 @@ final class SearchDriver {
       }
       unheard.stream()
           .filter(hosts::awaitsDns)
-          .forEach(url -> outcomes.put(url, failed(url, ConnectionFault.SLOW_DNS.words())));
+          .forEach(
+              url ->
+                  outcomes.put(
+                      url,
+                      failed(url, ConnectionFault.SLOW_DNS, ConnectionFault.SLOW_DNS.words())));
       if (readsLists) {
         lasting.settle(outcomes);
       }
@@ -193,7 +197,7 @@ final class SearchDriver {
 
     private void begin(Attempt attempt) {
       URI url = attempt.url();
-      Failed<T> silence = failed(url, ConnectionFailure.silence(patience));
+      Failed<T> silence = new Failed<>(ConnectionFailure.silence(url, patience));
       if (outcomes.putIfAbsent(url, silence) == null) {
         unheard.add(url);
       }
@@ -238,12 +242,12 @@ final class SearchDriver {
         return new Failed<>(failure);
       } catch (InterruptedException | RuntimeException failure) {
         // Nobody else knows this thread, and it is done.
-        return failed(attempt.url(), failure.toString());
+        return failed(attempt.url(), ConnectionFault.OTHER, failure.toString());
       }
     }
 
-    private Failed<T> failed(URI url, String reason) {
-      return new Failed<>(new NodeException(url, Problem.NO_ANSWER, reason));
+    private Failed<T> failed(URI url, ConnectionFault fault, String reason) {
+      return new Failed<>(new NodeException(url, fault, reason));
     }
 
     private void end(Attempt attempt, Outcome<T> outcome) {
@@ -399,9 +403,7 @@ final class SearchDriver {
   /** Returns the address for a new stream; null for the first one of the host name. */
   @Nullable StandIn standInFor(URI url, NodeAccess as) throws NodeException {
     StandIn remembered = provenFor(url, as, patience);
-    return remembered == null && routeByName(url) instanceof AnyAddress any
-        ? any.inUse()
-        : remembered;
+    return remembered == null ? routeByName(url).inUse() : remembered;
   }
 
   /** K21: the JDK hides when it connects anew, so the node is checked before each request. */

@@ -67,9 +67,8 @@ public record Survey(List<NodeReply> replies) {
 
   /** Looks the host up first, so that a slow name server is not taken for a silent node. */
   private static NodeReply ask(URI url, NodeAccess access, Set<URI> resolving) {
-    Route route = Route.BY_NAME;
+
     if (HostAddress.needsDns(url.getHost())) {
-      route = new AnyAddress(url, InetAddress::getAllByName);
       resolving.add(url);
       try {
         InetAddress.getAllByName(url.getHost());
@@ -78,7 +77,7 @@ public record Survey(List<NodeReply> replies) {
       }
       resolving.remove(url);
     }
-    return new NodeClient(url, access, NodeClient.USUAL_TIMEOUT, false, route).ask();
+    return NodeClient.of(url, access).ask();
   }
 
   private static NodeReply reply(URI url, Future<NodeReply> asked, boolean awaitsDns)
@@ -87,7 +86,7 @@ public record Survey(List<NodeReply> replies) {
       return asked.get();
     } catch (CancellationException exception) {
       ConnectionFault fault = awaitsDns ? ConnectionFault.SLOW_DNS : ConnectionFault.SILENCE;
-      return new Unanswered(new NodeException(url, Problem.NO_ANSWER, fault.words()));
+      return new Unanswered(new NodeException(url, fault, fault.words()));
     } catch (ExecutionException exception) {
       return new Unanswered(
           new NodeException(url, Problem.NO_ANSWER, String.valueOf(exception.getCause())));

@@ -2,7 +2,7 @@ package io.election.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.client.NodeException.Problem;
+import io.election.api.internal.ConnectionFault;
 import io.election.client.SearchDriver.Failed;
 import io.election.client.SearchDriver.NotLeading;
 import io.election.client.SearchDriver.Outcome;
@@ -17,6 +17,14 @@ class LastingFailuresTest {
 
   private static final URI ONE = URI.create("http://10.0.0.1:1");
   private static final URI TWO = URI.create("http://10.0.0.2:1");
+  private static final Map<String, ConnectionFault> FAULTS =
+      Map.of(
+          "connection refused",
+          ConnectionFault.REFUSED,
+          "no connection in time",
+          ConnectionFault.NO_CONNECTION,
+          "no route to its host",
+          ConnectionFault.NO_ROUTE);
 
   private final LastingFailures failures = new LastingFailures();
 
@@ -24,7 +32,11 @@ class LastingFailuresTest {
     Map<URI, Outcome<String>> outcomes = new HashMap<>();
     reasons.forEach(
         (url, reason) ->
-            outcomes.put(url, new Failed<>(new NodeException(url, Problem.NO_ANSWER, reason))));
+            outcomes.put(
+                url,
+                new Failed<>(
+                    new NodeException(
+                        url, FAULTS.getOrDefault(reason, ConnectionFault.SILENCE), reason))));
     failures.settle(outcomes);
     Map<URI, String> told = new TreeMap<>();
     outcomes.forEach((url, failed) -> told.put(url, ((Failed<String>) failed).failure().reason()));

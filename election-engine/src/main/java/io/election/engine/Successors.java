@@ -1,5 +1,6 @@
 package io.election.engine;
 
+import io.election.api.internal.UnreadySuccessor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -66,14 +67,14 @@ final class Successors {
     if (answer == null || !isFresh(answer, nowNanos)) {
       return Optional.of(String.format(Locale.ROOT, "node %d does not answer", member));
     }
-    // The command transfer recognizes the last four words, and waits.
     return answer.priority() > 0
         ? Optional.empty()
         : Optional.of(
             String.format(
                 Locale.ROOT,
-                "node %d is paused, has priority 0, cannot write to its store or is not ready yet",
-                member));
+                "node %d is paused, has priority 0, cannot write to its store or %s",
+                member,
+                UnreadySuccessor.WORDS));
   }
 
   private boolean isAble(Answer answer, long nowNanos) {

@@ -106,6 +106,10 @@ class SteeringResourceTest {
             "{\"status\":404,\"title\":\"Not Found\",\"detail\":\"node 9 is not a member; the"
                 + " members are 1, 2, 3\"}"),
         arguments(
+            new NotHandedOver("node 3 is not ready yet"),
+            SettableMonitor.LEADING,
+            "{\"status\":504,\"title\":\"Gateway Timeout\",\"detail\":\"node 3 is not ready yet\",\"reason\":\"NOT_READY\"}"),
+        arguments(
             new NotHandedOver("node 3 is not reachable; node 1 goes on leading"),
             SettableMonitor.LEADING,
             "{\"status\":504,\"title\":\"Gateway Timeout\",\"detail\":\"node 3 is not reachable;"

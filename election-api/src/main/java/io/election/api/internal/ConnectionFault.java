@@ -30,6 +30,11 @@ public enum ConnectionFault {
       "the look-up of its host name is too slow",
       "check that all name servers (DNS) answer, or use IP addresses",
       List.of()),
+  /** Only the status of an answer shows this one. */
+  BEHIND_PROXY(
+      "the node is stopping, or a proxy does not reach it",
+      "check that the node runs, and the proxy's address for it",
+      List.of()),
   NO_ROUTE(
       "no route to its host",
       "check the address, that its machine runs, and the firewalls on the way",
@@ -107,12 +112,16 @@ public enum ConnectionFault {
         .orElseThrow();
   }
 
-  /** Returns the cause that a line names; {@link #OTHER} if it names none. */
-  public static ConnectionFault namedIn(String line) {
-    return Stream.of(values())
-        .filter(fault -> !fault.words.isEmpty() && line.contains(fault.words))
-        .findFirst()
-        .orElse(OTHER);
+  /** Whether a server is there, and TLS with it fails. */
+  public boolean isOfTls() {
+    return List.of(
+            EXPIRED_CERTIFICATE,
+            UNTRUSTED_CERTIFICATE,
+            OTHER_HOST,
+            OWN_CERTIFICATE,
+            NO_TLS,
+            OTHER_TLS)
+        .contains(this);
   }
 
   private boolean isShownBy(Throwable cause) {
@@ -152,6 +161,7 @@ public enum ConnectionFault {
       case EXPIRED_CERTIFICATE, OTHER_HOST, OWN_CERTIFICATE -> words + " (" + message + ")";
       case UNKNOWN_HOST,
           SLOW_DNS,
+          BEHIND_PROXY,
           NO_ROUTE,
           NO_CONNECTION,
           SILENCE,

@@ -160,7 +160,9 @@ public final class OperatorRoutes {
     } else if (result instanceof HandOverResult.UnknownMember unknown) {
       return unknownMember(unknown.id());
     } else if (result instanceof HandOverResult.NotHandedOver failed) {
-      return new Result(504, JsonValue.object("detail", failed.reason()));
+      return failed.reason().contains(UnreadySuccessor.WORDS)
+          ? refused(504, UnreadySuccessor.CODE, failed.reason())
+          : new Result(504, JsonValue.object("detail", failed.reason()));
     }
     return notLeading();
   }

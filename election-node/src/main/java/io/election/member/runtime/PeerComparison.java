@@ -4,6 +4,7 @@ import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Member;
 import io.election.api.internal.ConnectionFault;
+import io.election.api.transport.CallFailure;
 import io.election.api.transport.PeerTransport;
 import io.election.member.peer.CallOutcome;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class PeerComparison {
     private boolean differs;
     private int failures;
     private String trouble = "";
+    private String advice = "";
   }
 
   /**
@@ -98,6 +100,7 @@ final class PeerComparison {
         peer.failures = 0;
       } else if (++peer.failures == FAILURES_TO_WARN) {
         peer.trouble = String.valueOf(CallOutcome.of(called, null, failure).trouble());
+        peer.advice = adviceOn(failure);
       } else if (peer.failures == 1) {
         // The first call to a cold member may be slow, and members add waits for the result.
         peer.dueAt = Duration.ZERO;
@@ -143,7 +146,7 @@ final class PeerComparison {
                   self.id(),
                   member.id(),
                   peer.trouble,
-                  adviceOn(peer.trouble)));
+                  peer.advice));
         }
       }
     }
@@ -153,8 +156,9 @@ final class PeerComparison {
     return warnings;
   }
 
-  private static String adviceOn(String trouble) {
-    String advice = ConnectionFault.namedIn(trouble).advice();
+  private static String adviceOn(Throwable failure) {
+    boolean isSilent = CallFailure.of(failure) == CallFailure.TIMEOUT;
+    String advice = (isSilent ? ConnectionFault.SILENCE : ConnectionFault.of(failure)).advice();
     return advice.isEmpty() ? "check the network, secrets and certificates between them" : advice;
   }
 

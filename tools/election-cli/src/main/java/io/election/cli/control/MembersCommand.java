@@ -120,7 +120,7 @@ public final class MembersCommand implements Runnable {
       try {
         anyMember().initCluster();
       } catch (NodeException refused) {
-        if (refused.reason().contains("founded already")) {
+        if (refused.problem() == NodeException.Problem.FAILED) {
           failIfItWorks();
         }
         throw refused;

@@ -1,5 +1,6 @@
 package io.election.cli.control;
 
+import io.election.api.internal.UnreadySuccessor;
 import io.election.api.transport.PromiseRequest;
 import io.election.client.ClusterClient;
 import io.election.client.NewLeader;
@@ -8,6 +9,7 @@ import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeStatus;
 import io.election.client.Survey;
+import io.election.client.internal.http.NodeFailure;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
@@ -26,9 +28,6 @@ final class WaitingTransfer {
   /** A member that has run for longer is refused for another reason, such as priority 0. */
   private static final Duration LONGEST_START = Duration.ofSeconds(30);
 
-  /** Leaders of every version refuse such a member in these words, and change nothing. */
-  private static final String NOT_READY = "is not ready yet";
-
   private final ClusterClient cluster;
   private final URI leader;
   private final int target;
@@ -44,8 +43,7 @@ final class WaitingTransfer {
       try {
         return cluster.at(leader).transfer(target);
       } catch (NodeException refusal) {
-        if (refusal.problem() != Problem.FAILED
-            || !refusal.reason().contains(NOT_READY)
+        if (!isOfUnreadyTarget(refusal)
             || attempt == PATIENCE.dividedBy(PAUSE)
             || (attempt == 0 && !hasJustStarted())) {
           throw refusal;
@@ -61,6 +59,14 @@ final class WaitingTransfer {
       }
       Thread.sleep(PAUSE.toMillis());
     }
+  }
+
+  /** Such a refusal has changed nothing. Older nodes send no code. */
+  private static boolean isOfUnreadyTarget(NodeException refusal) {
+    String code = NodeFailure.codeOf(refusal);
+    return code.isEmpty()
+        ? refusal.problem() == Problem.FAILED && refusal.reason().contains(UnreadySuccessor.WORDS)
+        : code.equals(UnreadySuccessor.CODE);
   }
 
   /** The leader cannot tell a new member from a paused or broken one, but the member can. */

@@ -6,6 +6,7 @@ import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.Survey;
+import io.election.client.internal.http.NodeFailure;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class CommandFailure extends RuntimeException {
 
   private static String advice(Survey survey) {
     return survey.replies().stream()
-        .map(reply -> advice(((Unanswered) reply).reason()))
+        .map(reply -> advice(NodeFailure.faultOf(((Unanswered) reply).failure())))
         .filter(advice -> !advice.isEmpty())
         .distinct()
         .map(advice -> "; " + advice)
@@ -68,9 +69,8 @@ public final class CommandFailure extends RuntimeException {
   }
 
   /** A node that fails at TLS is running, so another cluster is no remedy. */
-  private static String advice(String reason) {
-    String advice = ConnectionFault.namedIn(reason).advice();
-    return advice.isEmpty() && !reason.contains("TLS") ? WAY_OUT : advice;
+  private static String advice(ConnectionFault fault) {
+    return fault.advice().isEmpty() && !fault.isOfTls() ? WAY_OUT : fault.advice();
   }
 
   /** Returns the first node's refusal of the login, if any refused it. */

@@ -21,8 +21,17 @@ class WaitingTransferTest {
 
   @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
-  @Test
-  void transferWaitsForAMemberThatHasJustStarted() throws Exception {
+  /** As a node before 0.8.0 sends it. */
+  private String refusal =
+      "{\"detail\":\"node 2 is paused, has priority 0, cannot write to its store or is not ready"
+          + " yet; node 1 goes on leading\"}";
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void transferWaitsForAMemberThatHasJustStarted(boolean hasCode) throws Exception {
+    if (hasCode) {
+      refusal = "{\"detail\":\"other words\",\"reason\":\"NOT_READY\"}";
+    }
     ScriptedNode leader = leaderThatRefusesOnce(FOLLOWER, JUST_STARTED);
 
     Ran ran = Ran.election("transfer", "2", "--url", leader.url());
@@ -57,9 +66,6 @@ class WaitingTransferTest {
 
   private ScriptedNode leaderThatRefusesOnce(String statusOfNode2, Duration uptime)
       throws IOException {
-    String refusal =
-        "{\"detail\":\"node 2 is paused, has priority 0, cannot write to its store or is not ready"
-            + " yet; node 1 goes on leading\"}";
     ScriptedNode target =
         nodes
             .node()

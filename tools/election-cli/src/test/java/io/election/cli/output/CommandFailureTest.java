@@ -62,6 +62,16 @@ class CommandFailureTest {
   }
 
   @Test
+  void aNodeBehindAProxyIsDown() {
+    try (ScriptedNode proxy =
+        new ScriptedNode().answers("/election", 502, "<h1>Bad Gateway</h1>")) {
+      assertThat(failureAt(proxy.url(), LONG))
+          .contains("a proxy does not reach it")
+          .doesNotContain(START, "not an election node");
+    }
+  }
+
+  @Test
   void aNodeIsSilent() throws Exception {
     try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThat(failureAt("http://localhost:" + frozen.getLocalPort(), Duration.ofMillis(100)))
