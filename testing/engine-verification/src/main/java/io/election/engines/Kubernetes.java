@@ -74,6 +74,11 @@ final class Kubernetes implements Server {
         .build();
   }
 
+  /** Returns the file with its certificate, which names {@code kubernetes}, and its authority. */
+  Path certificate() {
+    return directory.resolve("apiserver.crt");
+  }
+
   KubernetesClient administrator() {
     return administrator;
   }
