@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  * #submit submits} it, and the executor's thread {@linkplain #run runs} it.
  */
 public final class AsyncCall {
-  /** Spring and the JDK tell a closed executor from a full one only by these words. */
+  /**
+   * Spring and the JDK tell a closed executor from a full one only by these words, and Spring does
+   * not show which executor it has chosen. {@code ClosedExecutorTest} pins them.
+   */
   private static final Pattern CLOSED =
-      Pattern.compile("in shutdown state|has been closed|\\[(Shutting down|Terminated),");
+      Pattern.compile(
+          "in shutdown state|has been closed|is not active|\\[(Shutting down|Terminated),");
 
   final GuardedCall caller;
   final String description;

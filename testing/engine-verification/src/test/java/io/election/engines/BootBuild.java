@@ -63,6 +63,8 @@ final class BootBuild {
     HEAP,
     /** Like {@link #WEB}, with the class of the guide on forwarding. */
     FORWARDING,
+    /** Its build runs the starter's test of Spring's words for a closed executor. */
+    EXECUTOR_TEST,
     /** Its build runs the starter's own tests. */
     TESTS
   }
@@ -138,6 +140,12 @@ final class BootBuild {
       copy(
           TESTS_OF_STARTER.resolveSibling("resources/META-INF/spring.binders"),
           project.resolve("src/test/resources/META-INF"));
+    } else if (variant.kind() == Kind.EXECUTOR_TEST) {
+      for (String test : List.of("Contexts.java", "ClosedExecutorTest.java")) {
+        copy(
+            TESTS_OF_STARTER.resolve("org/acme").resolve(test),
+            project.resolve("src/test/java/org/acme"));
+      }
     } else if (variant.kind() == Kind.FORWARDING) {
       String guide =
           Files.readString(OutsideBuild.ROOT.resolve("docs/howto/forward-to-the-leader.md"));
@@ -224,6 +232,8 @@ final class BootBuild {
                   : List.of(starter + "-kafka");
           case BACKENDS, HEAP ->
               List.of("io.election:engine-etcd", "io.election:engine-kubernetes");
+          case EXECUTOR_TEST ->
+              List.of(starter + "-test", "io.election:election-test", "com.h2database:h2");
           case TESTS ->
               List.of(
                   starter + "-test",
