@@ -1,5 +1,6 @@
 package io.election.cdi;
 
+import io.election.framework.jobs.ZonedCron;
 import io.election.tasks.schedule.JobSchedule;
 import jakarta.enterprise.concurrent.Asynchronous;
 import jakarta.enterprise.concurrent.CronTrigger;
@@ -7,6 +8,7 @@ import jakarta.enterprise.concurrent.Schedule;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -17,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,17 +36,49 @@ final class Calendars {
     try {
       CronTrigger trigger = probe(new CronTrigger(cron, statesHours ? ZoneOffset.UTC : zone));
       return Optional.of(
-          new JobSchedule.Cron(cron + " " + zone, after -> next(trigger, after, zone)));
+          new JobSchedule.Cron(
+              cron + " " + zone,
+              statesHours ? after -> next(trigger, after, zone) : zoned(cron, trigger)));
     } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the first time of a readable expression that the clocks skip or show twice. */
+  static Optional<LocalDateTime> firstAtClockChange(String cron, ZoneId zone, Instant now) {
+    return zoned(cron, new CronTrigger(cron, zone)).firstAtClockChange(now);
+  }
+
+  private static ZonedCron zoned(String cron, CronTrigger trigger) {
+    return new ZonedCron(
+        trigger.getZoneId(),
+        after -> {
+          ZoneId zone = after.getZone();
+          CronTrigger inZone =
+              zone.equals(trigger.getZoneId()) ? trigger : new CronTrigger(cron, zone);
+          return next(inZone, after.toInstant(), zone).map(due -> due.atZone(zone));
+        });
+  }
+
+  /** Only schedules that share a zone are checked for changes of the clocks. */
+  private static Function<Instant, Optional<Instant>> earliest(List<ZonedCron> all) {
+    if (all.stream().map(ZonedCron::zone).distinct().count() != 1) {
+      return after ->
+          all.stream().flatMap(each -> each.apply(after).stream()).min(Comparator.naturalOrder());
+    }
+    return new ZonedCron(
+        all.get(0).zone(),
+        after ->
+            all.stream()
+                .flatMap(each -> each.next().apply(after).stream())
+                .min(Comparator.naturalOrder()));
   }
 
   /** Returns the times of {@code runAt}; empty if it is wrong, which the server reports. */
   static Optional<JobSchedule.Cron> ofRunAt(GuardedUse use) {
     try {
       List<Schedule> all = List.of(use.annotated().getAnnotation(Asynchronous.class).runAt());
-      List<CronTrigger> triggers = new ArrayList<>();
+      List<ZonedCron> times = new ArrayList<>();
       List<String> texts = new ArrayList<>();
       for (Schedule each : all) {
         ZoneId zone = each.zone().isEmpty() ? ZoneId.systemDefault() : ZoneId.of(each.zone());
@@ -59,16 +94,10 @@ final class Calendars {
             each.cron().isEmpty()
                 ? Stream.of(fields).map(Calendars::field).collect(Collectors.joining(" "))
                 : each.cron();
-        triggers.add(probe(new CronTrigger(cron, zone)));
+        times.add(zoned(cron, probe(new CronTrigger(cron, zone))));
         texts.add(cron + " " + zone);
       }
-      return Optional.of(
-          new JobSchedule.Cron(
-              String.join("; ", texts),
-              after ->
-                  triggers.stream()
-                      .flatMap(each -> next(each, after, each.getZoneId()).stream())
-                      .min(Comparator.naturalOrder())));
+      return Optional.of(new JobSchedule.Cron(String.join("; ", texts), earliest(times)));
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException wrong) {
       return Optional.empty();
     }

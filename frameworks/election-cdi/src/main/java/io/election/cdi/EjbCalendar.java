@@ -2,6 +2,7 @@ package io.election.cdi;
 
 import io.election.tasks.schedule.JobSchedule;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.TimeZone;
@@ -30,36 +31,47 @@ record EjbCalendar(
   Optional<JobSchedule.Cron> exactTimes() {
     // An EJB is due if either day matches, and CronTrigger only if both do.
     boolean isPlain = year.equals("*") && (dayOfMonth.equals("*") || dayOfWeek.equals("*"));
-    return isPlain
-        ? times(
-            dayOfMonth.replaceAll("(?i)^last$", "L"),
-            month,
-            dayOfWeek.replaceAll("0\\s*-\\s*7", "*"))
-        : Optional.empty();
+    return isPlain ? times(exactCron()) : Optional.empty();
   }
 
   /** Returns the exact times, or else the same times of day on all days. */
   Optional<JobSchedule.Cron> times() {
-    return exactTimes().or(() -> times("*", "*", "*"));
+    return exactTimes().or(() -> times(cron("*", "*", "*")));
   }
 
-  private Optional<JobSchedule.Cron> times(String days, String months, String weekdays) {
-    String cron =
-        Stream.of(second, minute, hour, days, months, weekdays)
-            .map(field -> field.replace(" ", ""))
-            .collect(Collectors.joining(" "));
-    TimeZone timeZone = zone.isBlank() ? TimeZone.getDefault() : TimeZone.getTimeZone(zone);
+  private Optional<JobSchedule.Cron> times(String cron) {
     // TimeZone takes an unknown name for GMT, and a server may choose otherwise.
     return OptionalApis.CONCURRENCY
             && (zone.isBlank() || List.of(TimeZone.getAvailableIDs()).contains(zone))
-        ? Calendars.of(cron, timeZone.toZoneId(), !hour.equals("*"))
+        ? Calendars.of(cron, zoneId(), !hour.equals("*"))
         : Optional.empty();
   }
 
-  /** Returns the end of a sentence about the method, unless its times can be computed. */
+  private String exactCron() {
+    return cron(
+        dayOfMonth.replaceAll("(?i)^last$", "L"), month, dayOfWeek.replaceAll("0\\s*-\\s*7", "*"));
+  }
+
+  private String cron(String days, String months, String weekdays) {
+    return Stream.of(second, minute, hour, days, months, weekdays)
+        .map(field -> field.replace(" ", ""))
+        .collect(Collectors.joining(" "));
+  }
+
+  private ZoneId zoneId() {
+    return (zone.isBlank() ? TimeZone.getDefault() : TimeZone.getTimeZone(zone)).toZoneId();
+  }
+
+  /** Returns the end of a sentence about the method, if the server may fire it at other times. */
   Optional<String> warning() {
     if (exactTimes().isPresent()) {
-      return Optional.empty();
+      return Calendars.firstAtClockChange(exactCron(), zoneId(), Instant.now())
+          .filter(due -> !hour.equals("*"))
+          .map(
+              due ->
+                  " is due at "
+                      + due
+                      + ", and the server may move, skip or repeat that firing, since the clocks change then; choose another hour, or the zone UTC");
     }
     return Optional.of(
         " has a calendar whose due times Election cannot compute ("

@@ -7,10 +7,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.zone.ZoneOffsetTransition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The due times of a cron expression in a zone. Frameworks differ at a change of the clocks, so it
@@ -30,23 +30,34 @@ public record ZonedCron(ZoneId zone, Function<ZonedDateTime, Optional<ZonedDateT
 
   /** Describes the firings that a change of the clocks skips or repeats within the next year. */
   List<String> irregularities(Instant now) {
-    List<String> found = new ArrayList<>();
-    for (ZoneOffsetTransition change = zone.getRules().nextTransition(now);
-        change != null && change.getInstant().isBefore(now.plus(YEAR));
-        change = zone.getRules().nextTransition(change.getInstant())) {
-      irregularity(change).ifPresent(found::add);
-    }
-    return found;
+    return changes(now).flatMap(change -> irregularity(change).stream()).toList();
+  }
+
+  /** Returns the first due time within the next year that the clocks skip or show twice. */
+  public Optional<LocalDateTime> firstAtClockChange(Instant now) {
+    return changes(now).flatMap(change -> dueIn(change).stream()).findFirst();
+  }
+
+  private Stream<ZoneOffsetTransition> changes(Instant now) {
+    return Stream.iterate(
+        zone.getRules().nextTransition(now),
+        change -> change != null && change.getInstant().isBefore(now.plus(YEAR)),
+        change -> zone.getRules().nextTransition(change.getInstant()));
+  }
+
+  private Optional<LocalDateTime> dueIn(ZoneOffsetTransition change) {
+    LocalDateTime from = change.isGap() ? change.getDateTimeBefore() : change.getDateTimeAfter();
+    LocalDateTime to = from.plus(change.getDuration().abs());
+    return Optional.of(firstFrom(from))
+        .filter(due -> due.isBefore(to) && !firesInTheHoursAround(from, to));
   }
 
   private Optional<String> irregularity(ZoneOffsetTransition change) {
-    LocalDateTime from = change.isGap() ? change.getDateTimeBefore() : change.getDateTimeAfter();
-    LocalDateTime to = from.plus(change.getDuration().abs());
-    LocalDateTime due = firstFrom(from);
-    if (!due.isBefore(to) || firesInTheHoursAround(from, to)) {
+    LocalDateTime due = dueIn(change).orElse(null);
+    if (due == null) {
       return Optional.empty();
     } else if (change.isGap()) {
-      Instant regular = firstFrom(to).toInstant(change.getOffsetAfter());
+      Instant regular = firstFrom(change.getDateTimeAfter()).toInstant(change.getOffsetAfter());
       return apply(change.getInstant().minusSeconds(1)).filter(regular::isAfter).isPresent()
           ? Optional.empty()
           : Optional.of("skips its firing of " + due);
