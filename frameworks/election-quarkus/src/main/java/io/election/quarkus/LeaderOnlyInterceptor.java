@@ -55,7 +55,7 @@ class LeaderOnlyInterceptor {
 
   @AroundInvoke
   @Nullable Object call(InvocationContext context) throws Exception {
-    UnrecordedCalls.note(context.getMethod());
+    UnrecordedCalls.noteInQuarkus(context.getMethod());
     BodyInterceptor.prepare(context);
     return context.getMethod().getReturnType() == Uni.class
         ? Uni.createFrom().context(Unchecked.function(shared -> whenSubscribed(context, shared)))

@@ -6,7 +6,7 @@ import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyRules;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -19,6 +19,11 @@ public final class UnrecordedCalls {
 
   private static final String UNGUARDED = "is called by a scheduled method that is not @LeaderOnly";
 
+  private static final Set<String> OF_SPRING =
+      Set.of(
+          "org.springframework.scheduling.annotation.Scheduled",
+          "org.springframework.scheduling.annotation.Schedules");
+
   /** A timer may lock any number of names. */
   private static final int MOST_NAMES = 20;
 
@@ -26,10 +31,36 @@ public final class UnrecordedCalls {
 
   /** Warns if such a task makes this guarded call, and no other guarded call is around it. */
   public static void note(Method method) {
-    List<UnrecordedCalls> tasks = CallScope.all(UnrecordedCalls.class);
-    if (!tasks.isEmpty() && LeaderCall.find().isEmpty()) {
-      tasks.get(0).warn(LeaderOnlyRules.describe(method.getDeclaringClass(), method), UNGUARDED);
+    around().ifPresent(calls -> calls.warn(describe(method), UNGUARDED));
+  }
+
+  /** The same in Quarkus, where Spring's {@code @Scheduled} fires a method but makes no job. */
+  public static void noteInQuarkus(Method method) {
+    UnrecordedCalls calls = around().orElse(null);
+    if (calls != null && hasScheduleOfSpring(method)) {
+      calls.warn(
+          describe(method),
+          "has Spring's @Scheduled, which makes no job in Quarkus",
+          "io.quarkus.scheduler.Scheduled");
+    } else if (calls != null) {
+      calls.warn(describe(method), UNGUARDED);
     }
+  }
+
+  private static Optional<UnrecordedCalls> around() {
+    return CallScope.all(UnrecordedCalls.class).stream()
+        .findFirst()
+        .filter(calls -> LeaderCall.find().isEmpty());
+  }
+
+  private static boolean hasScheduleOfSpring(Method method) {
+    return Stream.of(method.getAnnotations())
+        .map(annotation -> annotation.annotationType().getName())
+        .anyMatch(OF_SPRING::contains);
+  }
+
+  private static String describe(Method method) {
+    return LeaderOnlyRules.describe(method.getDeclaringClass(), method);
   }
 
   /** Returns the scope of a task whose guarded methods have a warning of their own. */
@@ -51,6 +82,10 @@ public final class UnrecordedCalls {
 
   /** Takes the cause as the end of a sentence about the method. */
   public void warn(String method, String cause) {
+    warn(method, cause, "LeaderScheduler");
+  }
+
+  private void warn(String method, String cause, String remedy) {
     if (warned.add(method)) {
       QueuedLogger.create()
           .log(
@@ -58,7 +93,8 @@ public final class UnrecordedCalls {
               method
                   + " "
                   + cause
-                  + ", so a firing during a change of leader is not caught up, and with a name on demand each replica runs it; schedule it with LeaderScheduler");
+                  + ", so a firing during a change of leader is not caught up, and with a name on demand each replica runs it; schedule it with "
+                  + remedy);
     }
   }
 }
