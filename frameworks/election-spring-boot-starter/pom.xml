@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>election.spring.boot.starter</module.name>
-    <slow.tests>LeaderListenerTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,OuterTransactionTest,LockedRowsTest,AdminTest,ReleasedShopTest,ReleasedWarehouseTest,ReleasedBankTest,ReleasedTicketsTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringOnDemandTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
+    <slow.tests>LeaderListenerTest,JobThreadsAtStopTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,OuterTransactionTest,LockedRowsTest,AdminTest,ReleasedShopTest,ReleasedWarehouseTest,ReleasedBankTest,ReleasedTicketsTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringOnDemandTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
     <smoke.tests>SpringContractTest,ReleasedShopTest,ReleasedBankTest,ReleasedTicketsTest,MessageListenersTest</smoke.tests>
     <!-- The jar is compiled against the older line, and runs on both. -->
     <spring-boot.version>3.5.16</spring-boot.version>

@@ -2,6 +2,7 @@ package io.election.tasks;
 
 import io.election.api.Election;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -112,6 +113,16 @@ public final class LeaderCalls {
         .filter(GuardedCall.class::isInstance)
         .map(GuardedCall.class::cast)
         .toList();
+  }
+
+  /** Returns the description of a job's run that is under way and may still work. */
+  public Optional<String> workingRun() {
+    return guarded().stream()
+        .filter(
+            call ->
+                !call.isInner() && call.identity().isPresent() && call.leads() && call.mayWork())
+        .map(call -> call.description)
+        .findFirst();
   }
 
   /** Completes when those calls have ended that are under way now. */

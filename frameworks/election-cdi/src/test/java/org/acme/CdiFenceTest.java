@@ -239,6 +239,25 @@ class CdiFenceTest {
     void work() {}
   }
 
+  static class FencedBase {
+    @LeaderOnly
+    @Fenced
+    void work() {}
+  }
+
+  @Singleton
+  static class Overriding extends FencedBase {
+    @Override
+    @LeaderOnly
+    void work() {}
+  }
+
+  @Test
+  void overrideWithoutTheFenceIsRefused() {
+    assertThat(deployments.refusal(List.of(Overriding.class)))
+        .contains("Overriding.work()", "fenced");
+  }
+
   /** A literal as version 0.2.0 allows it. Any new element of the annotation would break it. */
   @SuppressWarnings("BadAnnotationImplementation") // AnnotationLiteral has equals and hashCode.
   static final class Literal extends AnnotationLiteral<LeaderOnly> implements LeaderOnly {

@@ -205,6 +205,23 @@ class SpringFenceTest {
     assertThat(commitsStale(70, ledger::unfenced)).isTrue();
   }
 
+  static class OverridingLedger extends Ledger {
+    @Override
+    void fenced(Runnable work) {
+      work.run();
+    }
+  }
+
+  @Test
+  void overrideInheritsTheFence() {
+    context =
+        contexts.start(
+            with(Transactions.class, OverridingLedger.class), "spring.application.name=orders");
+    jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+
+    assertThat(commitsStale(10, context.getBean(OverridingLedger.class)::fenced)).isFalse();
+  }
+
   private void fencedBeforeCommit(Runnable work) {
     TransactionSynchronizationManager.registerSynchronization(
         new TransactionSynchronization() {

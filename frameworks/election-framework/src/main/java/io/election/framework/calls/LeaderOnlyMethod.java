@@ -43,6 +43,7 @@ public final class LeaderOnlyMethod {
   private static final Duration LOOK = Duration.ofMillis(20);
 
   private final AtomicBoolean hasSkipped = new AtomicBoolean();
+  private final AtomicBoolean hasSkippedBesideRun = new AtomicBoolean();
   private final AtomicBoolean owesLazyWarning;
   private final String description;
   private final Class<?> returned;
@@ -149,17 +150,21 @@ public final class LeaderOnlyMethod {
   }
 
   private DirectCall request(NameLock lock, @Nullable Object context) {
-    if (owesLazyWarning.getAndSet(false)) {
+    warnOfLazyResult(true);
+    return DirectCall.request(lock, election, description, onDemand.waitAtMost(), context);
+  }
+
+  private void warnOfLazyResult(boolean hasLock) {
+    if (owesLazyWarning.get() && owesLazyWarning.getAndSet(false)) {
       LOG.log(
           Level.WARNING,
           description
               + " returns a "
               + returned.getSimpleName()
-              + ", whose steps run after the call and without the lock "
-              + name
+              + ", whose steps run after the call and without the "
+              + (hasLock ? "lock " + name : "leader's lease")
               + "; do the work inside the method, and return its result, such as a List");
     }
-    return DirectCall.request(lock, election, description, onDemand.waitAtMost(), context);
   }
 
   private CompletionStage<?> asStage(GuardedCall call, Callable<@Nullable Object> body) {
@@ -257,10 +262,28 @@ public final class LeaderOnlyMethod {
 
   private GuardedCall beginUnderLeader() {
     GuardedCall call = GuardedCall.begin(election, description);
-    if (call.leads() || !isSkipped || !CallDenial.skips(call)) {
-      return call;
-    } else if (onDemand.awaitsStart().getAsBoolean()) {
+    if (call.leads()) {
+      warnOfLazyResult(false);
+    } else if (isSkipped && CallDenial.skips(call)) {
+      logSkip();
+    }
+    return call;
+  }
+
+  private void logSkip() {
+    Optional<String> run =
+        Optional.ofNullable(LeaderCalls.of(election)).flatMap(LeaderCalls::workingRun);
+    if (onDemand.awaitsStart().getAsBoolean()) {
       LOG.log(Level.WARNING, description + NOT_STARTED);
+    } else if (run.isPresent() && !hasSkippedBesideRun.getAndSet(true)) {
+      hasSkipped.set(true);
+      LOG.log(
+          Level.WARNING,
+          "a call of "
+              + description
+              + " is skipped while this replica finishes a run of "
+              + run.get()
+              + "; if the call is a part of that run, wrap it in LeaderCall.run on its thread; later skips are not logged");
     } else if (!hasSkipped.getAndSet(true)) {
       LOG.log(
           Level.INFO,
@@ -268,7 +291,6 @@ public final class LeaderOnlyMethod {
               + description
               + " is skipped, since this replica does not lead; later skips are not logged");
     }
-    return call;
   }
 
   /**

@@ -1,0 +1,95 @@
+package io.election.quarkus.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Fenced;
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.log.LogQueue;
+import io.election.test.FakeElection;
+import io.quarkus.arc.Unremovable;
+import io.quarkus.test.QuarkusUnitTest;
+import io.smallrye.mutiny.Multi;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Methods that have less protection than they seem to have still run, with one warning each. */
+class UnguardedWorkWarningsTest {
+
+  @RegisterExtension
+  static final QuarkusUnitTest APPLICATION =
+      new QuarkusUnitTest()
+          .withEmptyApplication()
+          .overrideConfigKey("quarkus.http.test-port", "0")
+          .setLogRecordPredicate(
+              line ->
+                  "io.election".equals(line.getLoggerName())
+                      && line.getLevel().equals(Level.WARNING))
+          .assertLogRecords(UnguardedWorkWarningsTest::assertWarnings);
+
+  @Inject TestElection election;
+  @Inject Sales sales;
+
+  @Singleton
+  static class TestElection extends FakeElection {}
+
+  @LeaderOnly
+  abstract static class Ledger<T> {
+    @Fenced
+    void write(T entry) {}
+
+    @Fenced
+    void erase() {}
+  }
+
+  abstract static class TextLedger extends Ledger<String> {
+    @Override
+    void write(String entry) {}
+
+    @Override
+    void erase() {}
+  }
+
+  static class NoBean extends TextLedger {
+    @Override
+    void erase() {}
+  }
+
+  @Singleton
+  @Unremovable
+  static class Purchases extends TextLedger {
+    void erase(int overloaded) {}
+  }
+
+  @Singleton
+  static class Sales extends TextLedger {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    Multi<Integer> report() {
+      return Multi.createFrom().items(1, 2);
+    }
+  }
+
+  private static void assertWarnings(List<LogRecord> log) {
+    assertThat(log.stream().map(LogRecord::getMessage))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("TextLedger.erase() overrides a @Fenced method"),
+            line -> assertThat(line).contains("TextLedger.write() overrides a @Fenced method"),
+            line -> assertThat(line).contains("report() returns a Multi", "the leader's lease"));
+  }
+
+  @Test
+  void applicationStartsAndItsLazyResultWorks() {
+    election.grant();
+
+    for (int call = 0; call < 2; call++) {
+      assertThat(sales.report().subscribe().asIterable()).containsExactly(1, 2);
+    }
+    assertThat(LogQueue.shared().flush(Duration.ofMinutes(1))).isTrue();
+  }
+}
