@@ -1,8 +1,10 @@
 package io.election.tasks;
 
+import io.election.api.internal.DrainRemedy;
 import io.election.engine.loop.Container;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +48,11 @@ public final class ApplicationThreads implements AutoCloseable {
     watch = new Watch(name, clock);
     hanging = new HangingListener(patience, clock, watch, failures);
     events = new Worker(work -> container.newThread("election-events-" + name, work));
-    drains = new DrainLog(owner, clock);
+    drains =
+        new DrainLog(
+            owner,
+            clock,
+            container instanceof DrainRemedy advice ? advice.drainRemedy() : Optional.empty());
     watch.attend(hanging);
     watch.attend(drains);
     outlasting = new OutlastingCalls(clock);

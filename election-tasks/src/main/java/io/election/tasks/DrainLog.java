@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,6 +24,7 @@ final class DrainLog implements Watch.Duty {
   private static final int MOST_NAMED = 10;
 
   private final String owner;
+  private final String remedy;
   private final LongSupplier clock;
   private final Queue<Drain> drains = new ConcurrentLinkedQueue<>();
 
@@ -56,7 +58,8 @@ final class DrainLog implements Watch.Duty {
   /**
    * @param owner the node or client, like {@code node 3}
    */
-  DrainLog(String owner, LongSupplier clock) {
+  DrainLog(String owner, LongSupplier clock, Optional<String> remedy) {
+    this.remedy = remedy.map(text -> "; " + text).orElse("");
     this.owner = owner;
     this.clock = clock;
   }
@@ -83,7 +86,7 @@ final class DrainLog implements Watch.Duty {
             "keeps the lease of %s for up to %d s more, and waits for %s",
             drain.work.election(),
             seconds(drain.deadlineNanos - now),
-            running(drain));
+            running(drain) + remedy);
       }
       next = Math.min(next, Math.min(drain.deadlineNanos, drain.isTold ? next : tellAt));
     }

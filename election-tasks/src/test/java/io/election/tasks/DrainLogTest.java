@@ -6,6 +6,7 @@ import io.election.fixtures.LogLines;
 import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class DrainLogTest implements DrainLog.Work {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private final ManualClock clock = new ManualClock();
-  private final DrainLog log = new DrainLog("node 1", clock);
+  private final DrainLog log = new DrainLog("node 1", clock, Optional.empty());
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private boolean isAbandoned;
 

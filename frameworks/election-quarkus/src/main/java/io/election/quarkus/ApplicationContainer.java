@@ -1,11 +1,13 @@
 package io.election.quarkus;
 
+import io.election.api.internal.DrainRemedy;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.OuterTransactions;
 import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
 import io.quarkus.runtime.BlockingOperationControl;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives what an application does for an election the request context that its beans expect. */
 @Singleton
-class ApplicationContainer implements Container {
+class ApplicationContainer implements Container, DrainRemedy {
 
   private final Instance<ExtensionSupport> extension;
   private final OuterTransactions outer = new OuterTransactions();
@@ -66,6 +68,13 @@ class ApplicationContainer implements Container {
   @Override
   public boolean isEventLoop() {
     return !BlockingOperationControl.isBlockingAllowed();
+  }
+
+  @Override
+  public Optional<String> drainRemedy() {
+    return LaunchMode.current() == LaunchMode.DEVELOPMENT
+        ? Optional.of("for a quicker live reload, lower %dev.election.drain-timeout")
+        : Optional.empty();
   }
 
   // Only an application with the extension has names, and so calls these.
