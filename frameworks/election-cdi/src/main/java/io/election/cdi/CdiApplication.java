@@ -366,6 +366,7 @@ final class CdiApplication {
     // Not under the lock, since it may drain.
     if (startOnce()) {
       suspension.watch();
+      FailedDeployment.watch(loader, this::stop);
     }
   }
 
