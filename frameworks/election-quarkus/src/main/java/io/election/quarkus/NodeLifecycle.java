@@ -128,7 +128,7 @@ class NodeLifecycle {
 
   void close(@Observes ShutdownEvent shutdown) {
     if (!beans.hasOwnElection() && KeyValues.haveNode(config)) {
-      nodes.get().close();
+      ElectionBeans.existing(nodes).ifPresent(MemberRuntime::close);
     }
     if (!beans.keepsLocks()) {
       // A later observer may wait for the calls that have outlasted the drain.

@@ -23,6 +23,7 @@ import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.LeaderCalls;
+import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
@@ -57,6 +58,7 @@ public class ElectionBeans {
   private final Instance<TestKit.Scheduler> fakeScheduler;
   private final Queue<Consumer<UsedElections>> waiting = new ArrayDeque<>();
   private @Nullable JobGuards guards;
+  private volatile boolean hasStopped;
 
   ElectionBeans(
       Instance<ElectionRuntime.Builder> description,
@@ -222,7 +224,19 @@ public class ElectionBeans {
 
   /** Drains all work and releases all leases. A member's node keeps running. */
   public void stop() {
+    hasStopped = true;
     application.stop();
+  }
+
+  /** Returns whether {@link #stop} was called. */
+  public boolean hasStopped() {
+    return hasStopped;
+  }
+
+  /** Returns the instance of a singleton without creating it. */
+  public static <T> Optional<T> existing(Instance<T> singleton) {
+    return Optional.ofNullable(
+        Arc.container().getActiveContext(Singleton.class).get(singleton.getHandle().getBean()));
   }
 
   /** Interrupts the guarded calls that have outlasted the drain. */

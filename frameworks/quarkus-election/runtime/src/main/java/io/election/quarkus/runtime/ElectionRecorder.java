@@ -2,6 +2,7 @@ package io.election.quarkus.runtime;
 
 import io.election.api.log.QueuedLogger;
 import io.quarkus.runtime.RuntimeValue;
+import io.quarkus.runtime.ShutdownContext;
 import io.quarkus.runtime.annotations.Recorder;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -11,6 +12,11 @@ import java.util.Set;
 /** Hands on to the application what its build has found out. */
 @Recorder
 public class ElectionRecorder {
+
+  /** See {@link FailedStart}. Quarkus runs such tasks in the reverse order of their addition. */
+  public void stopAfterFailedStart(ShutdownContext shutdown) {
+    shutdown.addShutdownTask(FailedStart::stop);
+  }
 
   /** See {@link ElectionUses}. */
   public RuntimeValue<ElectionUses> uses(

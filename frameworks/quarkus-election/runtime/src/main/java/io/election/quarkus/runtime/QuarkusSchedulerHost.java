@@ -20,6 +20,7 @@ import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.spi.JobInstrumenter;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -98,7 +99,8 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   }
 
   synchronized void stop(
-      @Observes @Priority(ElectionBeans.END_OF_LOCKS + 1) ShutdownEvent shutdown) {
+      @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(ElectionBeans.END_OF_LOCKS + 1)
+          ShutdownEvent shutdown) {
     if (scheduler != null) {
       scheduler.stop();
     }
