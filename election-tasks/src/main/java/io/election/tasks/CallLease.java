@@ -5,6 +5,7 @@ import io.election.api.Fence;
 import io.election.api.Leadership;
 import io.election.api.internal.FenceStore;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,11 @@ sealed interface CallLease
 
   /** Returns the fencing token. */
   long token();
+
+  /** Returns how long it lasts without a renewal; zero if that is unknown. */
+  default Duration remaining() {
+    return Duration.ZERO;
+  }
 
   /**
    * See {@link FenceStore.Call#raise}.
@@ -68,6 +74,11 @@ sealed interface CallLease
           .map(Leadership::term)
           .orElse(0L);
     }
+
+    @Override
+    public Duration remaining() {
+      return leadership == null ? Duration.ZERO : leadership.remaining();
+    }
   }
 
   /** The lease of a direct call on demand. It ends with the hold: the grant may serve others. */
@@ -86,6 +97,11 @@ sealed interface CallLease
     public long token() {
       return grant.term();
     }
+
+    @Override
+    public Duration remaining() {
+      return grant.remaining();
+    }
   }
 
   /** The lease for a message that a consumer has taken. Its calls run even after it has ended. */
@@ -103,6 +119,11 @@ sealed interface CallLease
     @Override
     public long token() {
       return latest.token();
+    }
+
+    @Override
+    public Duration remaining() {
+      return latest.remaining();
     }
   }
 

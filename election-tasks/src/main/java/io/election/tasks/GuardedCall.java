@@ -9,6 +9,7 @@ import io.election.api.internal.FenceStore;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.thread.CallScope;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -256,6 +257,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   public Fence raise(FenceStore store, @Nullable String row) throws SQLException {
     NameHold held = hold;
     return lease.raise(this, store, row, held == null ? null : held.lock.name);
+  }
+
+  /** Returns how long its lease lasts; zero if that is unknown, and empty if it has none. */
+  public Optional<Duration> leaseLeft() {
+    return lease.covers(this) ? Optional.of(lease.remaining()) : Optional.empty();
   }
 
   @Override

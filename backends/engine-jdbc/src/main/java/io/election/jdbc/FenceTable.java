@@ -11,6 +11,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.jdbc.TableSetup.Table;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** The table {@code election_fence}, with the highest token of each job or election (rule X1). */
 final class FenceTable implements FenceStore {
@@ -135,7 +137,7 @@ final class FenceTable implements FenceStore {
       String sql = "SELECT name, token FROM " + table.sql();
       return call(table, call -> table.dialect().query(call, sql, List.of(), FenceTable::tokens));
     } catch (LeaseException failure) {
-      throw new SQLException("the fences cannot be read: " + failure.getMessage(), failure);
+      throw notRead(failure);
     }
   }
 
@@ -147,6 +149,21 @@ final class FenceTable implements FenceStore {
       }
     }
     return tokens;
+  }
+
+  @Override
+  public Optional<Long> token(String name, @Nullable Connection transaction) throws SQLException {
+    try {
+      return transaction == null
+          ? stored(setup.table(), fitted(name))
+          : new RowFence(this, setup.table(), fitted(name), 0).read(transaction);
+    } catch (LeaseException failure) {
+      throw notRead(failure);
+    }
+  }
+
+  private static SQLException notRead(LeaseException failure) {
+    return new SQLException("the fences cannot be read: " + failure.getMessage(), failure);
   }
 
   private static SQLException notRaised(String name, LeaseException failure) {

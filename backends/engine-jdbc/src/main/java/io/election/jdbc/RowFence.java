@@ -33,9 +33,8 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
     if (refusesLocks(connection)) {
       return;
     }
-    try (PreparedStatement query = connection.prepareStatement(lockingQuery())) {
-      query.setString(1, name);
-      Optional<Long> seen = highest(query);
+    try {
+      Optional<Long> seen = lock(connection);
       requireLatest(seen);
       if (!seen.equals(Optional.of(token))) {
         throw new SQLTransactionRollbackException(
@@ -57,6 +56,18 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
         }
       }
       throw failure;
+    }
+  }
+
+  /** Returns the token that a check would see. */
+  Optional<Long> read(Connection connection) throws SQLException {
+    return refusesLocks(connection) ? Optional.empty() : lock(connection);
+  }
+
+  private Optional<Long> lock(Connection connection) throws SQLException {
+    try (PreparedStatement query = connection.prepareStatement(lockingQuery())) {
+      query.setString(1, name);
+      return highest(query);
     }
   }
 

@@ -2,6 +2,7 @@ package io.election.api.internal;
 
 import io.election.api.Fence;
 import io.election.api.lease.ApplicationResources;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,15 @@ public interface FenceStore {
   /** Reads the token of each row, for the fences of tests. */
   default Map<String, Long> tokens() throws SQLException {
     return Map.of();
+  }
+
+  /**
+   * Reads the token of one row, for the fences of tests.
+   *
+   * @param transaction reads and locks the row as a check does; null for the committed token
+   */
+  default Optional<Long> token(String name, @Nullable Connection transaction) throws SQLException {
+    return Optional.empty();
   }
 
   /** Ends the threads. A later call still works. */

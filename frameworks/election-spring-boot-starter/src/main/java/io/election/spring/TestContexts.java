@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.framework.internal.FenceRows;
 import java.io.IOException;
 import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -29,21 +30,33 @@ final class TestContexts {
 
   /** Whether this is a test that has not asked for a server by setting the engine itself. */
   static boolean staysInProcess(ConfigurableEnvironment environment) {
-    return isTest(environment)
-        && environment.getPropertySources().stream()
-            .filter(
-                source ->
-                    !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
-            .noneMatch(source -> source.containsProperty(ENGINE) && isOfTest(source));
+    return isTest(environment) && !isSetByTest(environment, ENGINE);
   }
 
-  private static boolean isOfTest(PropertySource<?> source) {
+  /** Separates the rows of a test that stays in process, but has the database of production. */
+  static FenceRows fenceRows(ConfigurableEnvironment environment) {
+    String url = "spring.datasource.url";
+    return staysInProcess(environment)
+            && !isSetByTest(environment, url)
+            && environment.resolvePlaceholders("${" + url + ":}").matches("jdbc:(?!h2:mem:|tc:).*")
+        ? FenceRows.TEST
+        : FenceRows.SHARED;
+  }
+
+  private static boolean isSetByTest(ConfigurableEnvironment environment, String key) {
+    return environment.getPropertySources().stream()
+        .filter(
+            source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
+        .anyMatch(source -> source.containsProperty(key) && isOfTest(source, key));
+  }
+
+  private static boolean isOfTest(PropertySource<?> source, String key) {
     // "Inlined Test Properties" and "Dynamic Test Properties".
     if (source.getName().endsWith("Test Properties")) {
       return true;
     }
     Resource file =
-        OriginLookup.getOrigin(source, ENGINE) instanceof TextResourceOrigin origin
+        OriginLookup.getOrigin(source, key) instanceof TextResourceOrigin origin
             ? origin.getResource()
             : null;
     try {

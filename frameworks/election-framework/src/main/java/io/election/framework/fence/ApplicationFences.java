@@ -2,12 +2,14 @@ package io.election.framework.fence;
 
 import io.election.api.Fence;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.TestKit;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.internal.ApplicationBeans;
+import io.election.framework.internal.FenceRows;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.CallDenial;
@@ -69,8 +71,10 @@ public final class ApplicationFences {
 
   private final Supplier<Surroundings> surroundings;
   private final BooleanSupplier isMember;
+  private final RefusedHolders holders = new RefusedHolders(System::nanoTime);
   private volatile @Nullable OpenFences opened;
   private volatile boolean isTest;
+  private volatile Supplier<FenceRows> rows = () -> FenceRows.SHARED;
 
   /** Asks for the surroundings at the first fenced method. */
   public ApplicationFences(Supplier<Surroundings> surroundings, BooleanSupplier isMember) {
@@ -146,9 +150,9 @@ public final class ApplicationFences {
         : election;
   }
 
-  private static Fence raise(FenceStore store, String election, GuardedCall call) {
+  private Fence raise(FenceStore store, String election, GuardedCall call) {
     try {
-      return call.raise(store, election);
+      return holders.raise(store, election, call);
     } catch (SQLException failure) {
       throw new IllegalStateException(failure.getMessage(), failure);
     }
@@ -186,11 +190,21 @@ public final class ApplicationFences {
               .findFirst()
               .orElseThrow(() -> refusal(method, "a jar is missing; add io.election:engine-jdbc"))
               .openFences(database, application.settings()::text, application.resources());
-      FenceStore store = new FencesOfTests(table, () -> isTest || application.isInProcess());
+      FenceRows kind = rows.get();
+      FenceStore store =
+          kind == FenceRows.SHARED || hasFakeElection(application.resources())
+              ? new FencesOfTests(table, () -> isTest || application.isInProcess())
+              : new SeparateFences(table, kind);
       fences = new OpenFences(method, application.defaultElection(), store, hook);
       opened = fences;
     }
     return fences;
+  }
+
+  /** Such a test chooses its own tokens, and may expect them in the shared rows. */
+  private static boolean hasFakeElection(ApplicationResources resources) {
+    return resources instanceof ApplicationBeans beans
+        && beans.all(TestKit.class).anyMatch(kit -> !(kit instanceof TestKit.Scheduler));
   }
 
   /** Returns the name of the data source that fenced methods write to; empty for the default. */
@@ -246,6 +260,11 @@ public final class ApplicationFences {
   /** Notes that the tokens of this application begin anew in each test; see FencesOfTests. */
   public void serveTest() {
     isTest = true;
+  }
+
+  /** Sets the choice of rows, which is made at the first fenced method. */
+  public void chooseRowsBy(Supplier<FenceRows> choice) {
+    rows = choice;
   }
 
   /** Returns the table, if a method is fenced. */

@@ -63,7 +63,7 @@ final class FencesOfTests implements FenceStore {
     // A call that has lost its lease stays refused.
     if (higher != null && higher.name().equals(name) && mayWait.getAsBoolean()) {
       long stored = table.tokens().getOrDefault(name, shifted);
-      if (stored > shifted && LEFT_BY_TESTS.contains(new Row(name, stored))) {
+      if (stored > shifted && isLeftOver(name, stored)) {
         offsets.put(name, stored - token);
         shifted = stored;
       }
@@ -80,6 +80,11 @@ final class FencesOfTests implements FenceStore {
       remember(name, shifted);
     }
     table.exclude(name, shifted);
+  }
+
+  /** Returns whether a row had this token at a start, or got it from a test's fenced method. */
+  static boolean isLeftOver(String name, long token) {
+    return LEFT_BY_TESTS.contains(new Row(name, token));
   }
 
   private long shifted(String name, long token) {

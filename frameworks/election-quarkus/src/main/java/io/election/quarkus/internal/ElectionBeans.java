@@ -17,6 +17,7 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
+import io.election.framework.internal.FenceRows;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
@@ -25,6 +26,7 @@ import io.election.member.metrics.JobMetrics;
 import io.election.tasks.LeaderCalls;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
+import io.quarkus.runtime.LaunchMode;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
@@ -71,6 +73,13 @@ public class ElectionBeans {
     this.elections = elections;
     this.named = named;
     this.fakeScheduler = fakeScheduler;
+    application
+        .fences()
+        .chooseRowsBy(
+            () ->
+                hasOwnElection()
+                    ? FenceRows.SHARED
+                    : PrivateNode.fenceRows(config, LaunchMode.current()));
     // An election works as soon as it is injected, so the start may wait for whenLeader().
     application.start();
   }

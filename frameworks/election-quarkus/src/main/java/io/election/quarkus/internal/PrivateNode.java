@@ -1,0 +1,43 @@
+package io.election.quarkus.internal;
+
+import io.election.framework.internal.FenceRows;
+import io.election.quarkus.KeyValues;
+import io.quarkus.runtime.LaunchMode;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+
+/** Recognizes a lone node of tests or dev mode that replaces a configured engine or cluster. */
+final class PrivateNode {
+
+  /** Matches in any profile, since {@code %prod} hides a key from this run. */
+  private static final Pattern ENGINE_OR_CLUSTER =
+      Pattern.compile("(%[^.]+\\.)?election\\.(engine|client\\.urls|join|members\\.\\d+)");
+
+  private PrivateNode() {}
+
+  static FenceRows fenceRows(Config config, LaunchMode mode) {
+    if (mode == LaunchMode.NORMAL
+        || KeyValues.otherEngine(config).isPresent()
+        || StreamSupport.stream(config.getConfigSources().spliterator(), false)
+            .noneMatch(PrivateNode::namesEngineOrCluster)) {
+      return FenceRows.SHARED;
+    }
+    if (mode == LaunchMode.DEVELOPMENT) {
+      return FenceRows.DEV;
+    }
+    boolean joinsCluster =
+        KeyValues.unchecked(config).nodeId().isPresent()
+            && config.getOptionalValue(KeyValues.REPLACED_ENGINE, String.class).isEmpty();
+    return joinsCluster ? FenceRows.SHARED : FenceRows.TEST;
+  }
+
+  private static boolean namesEngineOrCluster(ConfigSource source) {
+    return source.getPropertyNames().stream()
+        .filter(ENGINE_OR_CLUSTER.asMatchPredicate())
+        .map(name -> Objects.requireNonNullElse(source.getValue(name), "").strip())
+        .anyMatch(value -> !value.isEmpty() && !value.equals(KeyValues.RAFT));
+  }
+}
