@@ -102,6 +102,11 @@ final class OutsideBuild {
 
   /** Builds the project in this folder, and fails with Maven's output if that does. */
   void run(Path project, String... arguments) {
+    LoggedProcess.run(Path.of("."), command(project, arguments));
+  }
+
+  /** Returns the command that runs Maven on the project in this folder. */
+  List<String> command(Path project, String... arguments) {
     String home = System.getProperty("maven.home", "");
     List<String> command =
         new ArrayList<>(
@@ -115,6 +120,6 @@ final class OutsideBuild {
                 "--file=" + project.resolve("pom.xml"),
                 "-Dmaven.repo.local=" + repository));
     command.addAll(List.of(arguments));
-    LoggedProcess.run(Path.of("."), command);
+    return command;
   }
 }

@@ -220,6 +220,16 @@ final class JakartaServer extends LoggedProcess {
     return isDeployed(archive);
   }
 
+  /** Overwrites a deployment, whose marker stays meanwhile, and returns whether it has started. */
+  boolean replaceOnWildFly(Path archive) throws IOException {
+    String replaced = "WFLYSRV0016";
+    long before = count(replaced);
+    deploy(archive);
+    awaitLines(replaced, before + 1);
+    await(() -> !hasMarker(archive, ".isdeploying") && hasMarker(archive, ".deployed", ".failed"));
+    return isDeployed(archive);
+  }
+
   /** Removes the WAR, and waits until the server says so. */
   void undeploy() throws IOException {
     long stops = count("application stopped");

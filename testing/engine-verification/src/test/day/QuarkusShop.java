@@ -1,0 +1,62 @@
+package org.acme;
+
+import io.election.api.Election;
+import io.election.api.Fenced;
+import io.election.api.LeaderOnly;
+import io.election.api.WaitAtMost;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import java.io.File;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+@Path("/orders")
+public class QuarkusShop {
+
+  @Inject DataSource database;
+
+  void start(@Observes StartupEvent startup, Election election) {
+    if (Edition.name().endsWith("of a leader")) {
+      election.whenLeader().toCompletableFuture().join();
+    }
+    Edition.failIn("observer");
+  }
+
+  @Scheduled(every = "1s")
+  @LeaderOnly
+  @Fenced
+  @Transactional
+  void sweep() throws SQLException {
+    Edition.write(database, "job");
+  }
+
+  /** Runs for as long as a file with the name of the edition exists. */
+  @Scheduled(every = "1s")
+  @LeaderOnly
+  void export() throws InterruptedException {
+    while (new File(System.getProperty("exports"), Edition.name()).exists()) {
+      System.out.println(Edition.name() + " exports");
+      Thread.sleep(500);
+    }
+  }
+
+  @GET
+  public String edition() {
+    return Edition.name();
+  }
+
+  @POST
+  @LeaderOnly(value = "stock", onFollower = LeaderOnly.OnFollower.THROW)
+  @WaitAtMost("1m")
+  @Fenced
+  @Transactional
+  public String order() throws SQLException {
+    return Edition.write(database, "order");
+  }
+}
