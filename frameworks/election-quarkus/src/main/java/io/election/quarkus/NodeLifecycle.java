@@ -127,7 +127,8 @@ class NodeLifecycle {
   }
 
   void close(@Observes ShutdownEvent shutdown) {
-    if (!beans.hasOwnElection() && KeyValues.haveNode(config)) {
+    if (!beans.hasOwnElection()) {
+      // After a failed start, the node may not exist, and its keys may be unusable.
       ElectionBeans.existing(nodes).ifPresent(MemberRuntime::close);
     }
     if (!beans.keepsLocks()) {
