@@ -51,6 +51,7 @@ public class QuarkusShop {
     return Edition.name();
   }
 
+  /** Waits longer than the guide's method, since the node grants no lock just after a reload. */
   @POST
   @LeaderOnly(value = "stock", onFollower = LeaderOnly.OnFollower.THROW)
   @WaitAtMost("1m")
