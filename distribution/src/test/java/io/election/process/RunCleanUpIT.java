@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ class RunCleanUpIT {
 
   @BeforeEach
   void startRegistry() throws IOException {
-    registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     registry.createContext(
         "/",
         call -> {
