@@ -74,11 +74,11 @@ class HostNamesTest {
 
     @ParameterizedTest
     @CsvSource({
-      "status, LEADER",
+      "status, node 1 leads",
       "members list, leads",
       "doctor, 1 of 1",
-      "watch --json, leaderId",
-      "elections list, holder"
+      "watch --json, term",
+      "elections list, round-"
     })
     void aCommandPassesAnAddressThatRefuses(String words, String printed) throws Exception {
       startHolder(true);
