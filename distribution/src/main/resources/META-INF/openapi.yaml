@@ -1010,7 +1010,7 @@ components:
       description: It did not come about; this node goes on leading, or a leader is elected anew.
       content:
         application/problem+json:
-          schema: {$ref: "#/components/schemas/HandOverRefusal"}
+          schema: {$ref: "#/components/schemas/Problem"}
           example: {status: 504, title: Gateway Timeout, detail: "node 3 was not elected in time"}
     BadRequest:
       description: The body is not exactly right, or its protocol version is not spoken here. Nothing has changed.
@@ -1232,14 +1232,7 @@ components:
         status: {type: integer}
         title: {type: string}
         detail: {type: string, description: "One line that names the culprit and the way out."}
-    HandOverRefusal:
-      type: object
-      required: [status, title, detail]
-      properties:
-        status: {type: integer}
-        title: {type: string}
-        detail: {type: string}
-        reason: {type: string, enum: [NOT_READY], description: "There if the successor answers, but cannot lead at present."}
+        reason: {type: string, description: "NOT_READY if the successor of a transfer answers, but cannot lead at present."}
     MembersRefusal:
       type: object
       required: [status, title, detail]
