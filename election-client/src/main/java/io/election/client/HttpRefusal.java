@@ -54,15 +54,11 @@ record HttpRefusal(URI url, String path, int httpStatus, JsonValue problem) {
 
   /** Whether a gateway's error has come without the words that a node always adds. */
   boolean isOfProxy() {
-    return httpStatus >= HttpURLConnection.HTTP_BAD_GATEWAY
-        && httpStatus <= HttpURLConnection.HTTP_GATEWAY_TIMEOUT
-        && !hasWords();
+    return ConnectionFault.isGatewayError(httpStatus) && !hasWords();
   }
 
   String words() {
-    return hasWords()
-        ? NodeJson.printable(problem.get("detail"))
-        : "HTTP " + httpStatus + (isOfProxy() ? ": " + ConnectionFault.BEHIND_PROXY.words() : "");
+    return hasWords() ? NodeJson.printable(problem.get("detail")) : "HTTP " + httpStatus;
   }
 
   /**

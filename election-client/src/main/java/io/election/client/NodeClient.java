@@ -124,7 +124,10 @@ public final class NodeClient {
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, "/election", answer.httpStatus(), json);
       if (refusal.isOfProxy()) {
-        throw new NodeException(url, ConnectionFault.BEHIND_PROXY, refusal.words());
+        throw new NodeException(
+            url,
+            ConnectionFault.BEHIND_PROXY,
+            refusal.words() + ": " + ConnectionFault.BEHIND_PROXY.words());
       }
       throw refusal.isOfLogin() && refusal.hasWords()
           ? refusal.explained(access)

@@ -112,6 +112,11 @@ public enum ConnectionFault {
         .orElseThrow();
   }
 
+  /** Whether a proxy answers with this HTTP status in place of a server that is down. */
+  public static boolean isGatewayError(int httpStatus) {
+    return httpStatus >= 502 && httpStatus <= 504;
+  }
+
   /** Whether a server is there, and TLS with it fails. */
   public boolean isOfTls() {
     return List.of(

@@ -1,6 +1,7 @@
 package io.election.member.runtime;
 
 import io.election.api.Configuration;
+import io.election.api.Member;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
@@ -97,6 +98,28 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
           configuration.nodeId(),
           filed);
     }
+    warnOfOwnAddress(configuration, listed);
     return new NodeRecord(restored.with(founding, supersession), remembered.isEmpty());
+  }
+
+  /** Peers find out which of two addresses is right, and the only member has none. */
+  private static void warnOfOwnAddress(NodeConfiguration configuration, Configuration listed) {
+    if (listed.members().size() != 1
+        || configuration.mode() == Hosting.Mode.DEVELOPMENT
+        || configuration.mode() == Hosting.Mode.TEST) {
+      return;
+    }
+    Member recorded = listed.members().get(0);
+    for (Member filed : configuration.members()) {
+      if (filed.id() == recorded.id()
+          && filed.id() == configuration.nodeId()
+          && !filed.hasWildcardAddress()
+          && !recorded.hasWildcardAddress()
+          && !filed.address().equals(recorded.address())) {
+        NodeLog.warn(
+            "node %s is the only member, and publishes the address %s of its record instead of that in its files; correct the files, or run `election members move %s %s`",
+            filed.id(), recorded.address(), filed.id(), filed.address());
+      }
+    }
   }
 }

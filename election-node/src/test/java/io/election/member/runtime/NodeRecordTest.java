@@ -171,6 +171,16 @@ class NodeRecordTest {
   }
 
   @Test
+  void theOnlyMemberWarnsThatItStillPublishesItsFormerAddress() {
+    record =
+        THIRD_START.withConfiguration(Configuration.first(List.of(Member.of(1, "127.0.0.9:7101"))));
+
+    start(1);
+
+    assertThat(story()).anyMatch(line -> line.contains("publishes the address 127.0.0.9:7101"));
+  }
+
+  @Test
   void aNodeThatWasRemovedIsRefused() {
     record =
         THIRD_START.withConfiguration(

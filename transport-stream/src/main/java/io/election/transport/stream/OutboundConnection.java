@@ -1,6 +1,7 @@
 package io.election.transport.stream;
 
 import io.election.api.Member;
+import io.election.api.internal.ConnectionFault;
 import io.election.api.transport.MemberCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -129,6 +130,11 @@ final class OutboundConnection implements SocketWire.Endpoint {
     if (header != null && header.startsWith(StreamUpgrade.REFUSED)) {
       String cause = PeerText.printable(header.substring(StreamUpgrade.REFUSED.length()));
       throw new ProtocolException(node + " refuses the connection: " + cause);
+    }
+    if (head.startLine().matches("HTTP/\\S+ 50[234]\\b.*")) {
+      // A proxy that cannot pass an upgrade on may answer in the same way.
+      throw new UpgradeDeclinedException(
+          node + " gives a gateway's error: " + ConnectionFault.BEHIND_PROXY.words());
     }
     Hello own = Objects.requireNonNull(offer);
     Hello answer = Hello.parse(header).orElse(null);

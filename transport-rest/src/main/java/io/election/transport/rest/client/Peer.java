@@ -2,6 +2,7 @@ package io.election.transport.rest.client;
 
 import io.election.api.Configuration;
 import io.election.api.Member;
+import io.election.api.internal.ConnectionFault;
 import io.election.api.internal.HostAddress;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.Incarnation;
@@ -249,6 +250,9 @@ final class Peer implements AutoCloseable {
     int status = answer.status();
     byte[] body = answer.body();
     boolean isProblem = status >= 400 && Problem.MEDIA_TYPE.equals(answer.type());
+    if (!isProblem && ConnectionFault.isGatewayError(status)) {
+      throw new UnusableAnswerException(status, member);
+    }
     if (!signatures.isAnswered(request, answer.signature(), status, body)) {
       throw new UnusableAnswerException(
           id(), status, " that is not signed with the secret of this cluster", isProblem, path);

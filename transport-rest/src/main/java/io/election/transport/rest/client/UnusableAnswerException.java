@@ -1,6 +1,7 @@
 package io.election.transport.rest.client;
 
 import io.election.api.Member;
+import io.election.api.internal.ConnectionFault;
 import java.net.ProtocolException;
 import java.util.Locale;
 
@@ -43,6 +44,20 @@ final class UnusableAnswerException extends ProtocolException {
             more,
             hint(status, isProblem, path)));
     asksForUpgrade = status == 426;
+  }
+
+  /** A gateway's error, which is not signed because the peer has not written it. */
+  UnusableAnswerException(int status, Member asked) {
+    super(
+        "HTTP "
+            + status
+            + " for node "
+            + asked.id()
+            + " at "
+            + asked.address()
+            + ": "
+            + ConnectionFault.BEHIND_PROXY.words());
+    asksForUpgrade = false;
   }
 
   /** Whether the peer speaks only the transport {@code stream}. */

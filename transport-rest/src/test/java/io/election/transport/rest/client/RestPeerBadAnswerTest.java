@@ -129,6 +129,12 @@ class RestPeerBadAnswerTest extends RestPeerFixture {
     }
   }
 
+  @Test
+  void theErrorOfAProxyIsNotTakenForTheAnswerOfThePeer() throws Exception {
+    assertThat(failureAfter(503, "text/html", "no server"))
+        .hasMessageContaining("a proxy does not reach it");
+  }
+
   private Throwable failureAfter(int status, String type, String body) throws Exception {
     open(NEVER, NEVER, server.asMember(2));
     CompletableFuture<PeerResponse> answer = heartbeatTo(server);
