@@ -1,0 +1,46 @@
+package org.acme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.NotLeaderException;
+import io.election.jdbc.JdbcFences;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.acme.TestsOnOneDatabaseTest.Ledger;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.annotation.DirtiesContext;
+
+/** A test elects in process, on a database that none of its own properties names. */
+@SpringBootTest(
+    classes = {Contexts.Real.class, Ledger.class, SpringFenceTest.Transactions.class},
+    args = "--spring.datasource.url=jdbc:h2:memFS:production;DB_CLOSE_DELAY=-1",
+    properties = {
+      "url=${spring.datasource.url}",
+      "election.campaign=on-demand",
+      "election.call-wait=1m"
+    })
+@DirtiesContext
+class DatabaseOfProductionTest {
+
+  @Autowired Ledger ledger;
+  @Autowired DataSource database;
+
+  @Test
+  void simulatedSuccessorRefusesAndProductionsFirstTokenPasses() throws SQLException {
+    JdbcTemplate jdbc = new JdbcTemplate(database);
+    Runnable succeed =
+        () -> jdbc.update("update election_fence set token = token + 1 where name = 'stock'");
+    assertThatThrownBy(() -> ledger.locked(succeed)).isInstanceOf(NotLeaderException.class);
+
+    ledger.locked(() -> jdbc.update("insert into entry values (1)"));
+    assertThat(jdbc.update("delete from entry")).isOne();
+
+    try (JdbcFences production = JdbcFences.on(database)) {
+      production.raise("stock", 1);
+    }
+  }
+}
