@@ -36,9 +36,10 @@ final class FailedDeployment {
   }
 
   private static void stopIfFails(String archive, Runnable stop) {
-    String state;
-    while ((state = stateOfWebContext(archive)).equals("STARTING")) {
+    String state = stateOfWebContext(archive);
+    while (state.equals("STARTING")) {
       LockSupport.parkNanos(LOOK_NANOS);
+      state = stateOfWebContext(archive);
     }
     if (state.equals("START_FAILED")) {
       QueuedLogger.create()

@@ -63,7 +63,7 @@ final class SimulatedSuccessors {
   private boolean isAbove(String name, long stored, long token) {
     Admission last = admissions.get(name);
     // Only the increase counts where the row's value is unrelated to this test's tokens.
-    return last != null && (stored < 0 || last.stored() > last.token())
+    return (last != null && (stored < 0 || last.stored() > last.token()))
         ? stored - last.stored() > token - last.token()
         : stored > token;
   }
