@@ -10,6 +10,7 @@ import io.election.api.lease.BackendElections;
 import io.election.client.ElectionClient;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.internal.FenceRows;
 import io.election.framework.internal.NodeHost;
 import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.MemberRuntime;
@@ -17,6 +18,7 @@ import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.arc.InjectableBean;
+import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -65,6 +67,11 @@ class RuntimeProducer implements NodeHost {
             extension.isResolvable() ? extension.get().resources() : ApplicationResources.NONE)
         .container(container)
         .classLoader(Thread.currentThread().getContextClassLoader());
+  }
+
+  @Produces
+  FenceRows fenceRows() {
+    return PrivateNode.fenceRows(config, LaunchMode.current());
   }
 
   /** Without a node it is a named election, which the application's own bean may decide. */

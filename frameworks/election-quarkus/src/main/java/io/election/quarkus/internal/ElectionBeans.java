@@ -26,7 +26,6 @@ import io.election.member.metrics.JobMetrics;
 import io.election.tasks.LeaderCalls;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
-import io.quarkus.runtime.LaunchMode;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
@@ -67,19 +66,14 @@ public class ElectionBeans {
       Config config,
       @Any Instance<Election> elections,
       Instance<Elections> named,
-      Instance<TestKit.Scheduler> fakeScheduler) {
+      Instance<TestKit.Scheduler> fakeScheduler,
+      Instance<FenceRows> fenceRows) {
     this.application = new ApplicationElections(() -> description.get().otherWork(plainFirings));
     this.config = config;
     this.elections = elections;
     this.named = named;
     this.fakeScheduler = fakeScheduler;
-    application
-        .fences()
-        .chooseRowsBy(
-            () ->
-                hasOwnElection()
-                    ? FenceRows.SHARED
-                    : PrivateNode.fenceRows(config, LaunchMode.current()));
+    application.fences().chooseRowsBy(() -> hasOwnElection() ? FenceRows.SHARED : fenceRows.get());
     // An election works as soon as it is injected, so the start may wait for whenLeader().
     application.start();
   }

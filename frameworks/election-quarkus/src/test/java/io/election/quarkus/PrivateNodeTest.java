@@ -1,4 +1,4 @@
-package io.election.quarkus.internal;
+package io.election.quarkus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

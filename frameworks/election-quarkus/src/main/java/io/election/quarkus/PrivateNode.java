@@ -1,7 +1,6 @@
-package io.election.quarkus.internal;
+package io.election.quarkus;
 
 import io.election.framework.internal.FenceRows;
-import io.election.quarkus.KeyValues;
 import io.quarkus.runtime.LaunchMode;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -12,9 +11,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 /** Recognizes a lone node of tests or dev mode that replaces a configured engine or cluster. */
 final class PrivateNode {
 
-  /** Matches in any profile, since {@code %prod} hides a key from this run. */
   private static final Pattern ENGINE_OR_CLUSTER =
-      Pattern.compile("(%[^.]+\\.)?election\\.(engine|client\\.urls|join|members\\.\\d+)");
+      Pattern.compile("election\\.(engine|client\\.urls|join|members\\.\\d+)");
 
   private PrivateNode() {}
 
@@ -34,9 +32,10 @@ final class PrivateNode {
     return joinsCluster ? FenceRows.SHARED : FenceRows.TEST;
   }
 
+  /** Looks in every profile, since {@code %prod} hides a key from this run. */
   private static boolean namesEngineOrCluster(ConfigSource source) {
     return source.getPropertyNames().stream()
-        .filter(ENGINE_OR_CLUSTER.asMatchPredicate())
+        .filter(name -> ENGINE_OR_CLUSTER.matcher(name.replaceFirst("^%[^.]+\\.", "")).matches())
         .map(name -> Objects.requireNonNullElse(source.getValue(name), "").strip())
         .anyMatch(value -> !value.isEmpty() && !value.equals(KeyValues.RAFT));
   }
