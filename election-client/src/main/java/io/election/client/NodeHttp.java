@@ -51,6 +51,7 @@ final class NodeHttp {
 
   private final Route route;
 
+  @SuppressWarnings("ArrayRecordComponent") // Nobody compares answers, or changes a body.
   record Answer(int httpStatus, byte[] body, @Nullable Long uptimeNanos) {
 
     boolean isDone() {
