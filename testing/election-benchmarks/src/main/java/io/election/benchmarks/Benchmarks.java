@@ -14,6 +14,7 @@ public final class Benchmarks {
         small-share  start, fail-over and steadiness of three nodes that share a busy core
         load         requests, half-open connections and watchers on the leader
         names        many named elections, beside etcd's leases
+        followers    the cost of standbys with listeners, in a small and a large table
         engines      fail-over of clients on each engine
         guest        many names on a distant server, and a locked row
         database     statements and row versions on PostgreSQL, and outages of all replicas
@@ -42,6 +43,7 @@ public final class Benchmarks {
         case "small-share" -> new SmallShareBenchmark(options).run();
         case "load" -> new LoadBenchmark(options).run();
         case "names" -> new NamedElectionsBenchmark(options).run();
+        case "followers" -> new FollowersBenchmark(options).run();
         case "engines" -> new EnginesBenchmark(options).run();
         case "guest" -> new GuestBenchmark(options).run();
         case "database" -> new DatabaseBenchmark(options).run();
