@@ -22,7 +22,7 @@ public class Latches {
       Election first = ada.election("latch");
       await(first::isLeader);
       check(ada.election("latch") == first, "one client has one candidate");
-      await(() -> knows(observer, "ada"));
+      check(observer.awaitLeader(Duration.ofMinutes(1)).orElseThrow().id().equals("ada"), "an observer learns who leads");
 
       Election second = bob.election("latch");
       // On a busy machine, ada's rest can end before bob has asked.
