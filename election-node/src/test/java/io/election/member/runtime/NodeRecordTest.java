@@ -55,6 +55,10 @@ class NodeRecordTest {
 
   private static final NodeTokenFloor NO_FLOOR = new NodeTokenFloor(new TermFloor(0));
 
+  private static final String TRANSPORT =
+      "INFO node 1 uses transport none; crash notification is off, so if this node dies, the others"
+          + " wait for a timeout: the transport does not implement bequeath";
+
   @AutoClose private final LogLines log = LogLines.open();
 
   private @Nullable PersistentState record;
@@ -77,6 +81,7 @@ class NodeRecordTest {
             "INFO node 1 starts fresh in store memory in "
                 + DIRECTORY
                 + ": term 0, no vote, start 1",
+            TRANSPORT,
             "ready",
             "close transport",
             "close store");
@@ -97,6 +102,7 @@ class NodeRecordTest {
             "INFO node 1 restored term 9, vote for node 2 from store memory in "
                 + DIRECTORY
                 + "; this is start 4",
+            TRANSPORT,
             "ready");
     assertThat(record).isEqualTo(THIRD_START.nextStart());
   }
@@ -113,6 +119,7 @@ class NodeRecordTest {
             "INFO node 1 restored term 3, vote for node 2 from store memory in "
                 + DIRECTORY
                 + "; this is start 2",
+            TRANSPORT,
             "ready",
             "close transport",
             "close store");
