@@ -8,11 +8,31 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PrivateNodeTest {
+
+  @Test
+  void engineInTheFileOfProductionCounts(@TempDir Path classes) throws IOException {
+    Files.writeString(classes.resolve("application-prod.properties"), "election.engine=jdbc");
+    ClassLoader usual = Thread.currentThread().getContextClassLoader();
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, usual)) {
+      Thread.currentThread().setContextClassLoader(loader);
+
+      assertThat(PrivateNode.fenceRows(new SmallRyeConfigBuilder().build(), LaunchMode.TEST))
+          .isEqualTo(FenceRows.TEST);
+    } finally {
+      Thread.currentThread().setContextClassLoader(usual);
+    }
+  }
 
   @ParameterizedTest
   @CsvSource({
