@@ -115,14 +115,17 @@ public final class LeaderCalls {
         .toList();
   }
 
-  /** Returns the description of a job's run that is under way and may still work. */
+  /** Names up to three jobs whose runs are under way and may still work. */
   public Optional<String> workingRun() {
     return guarded().stream()
         .filter(
             call ->
                 !call.isInner() && call.identity().isPresent() && call.leads() && call.mayWork())
         .map(call -> call.description)
-        .findFirst();
+        .distinct()
+        .sorted()
+        .limit(3)
+        .reduce((first, next) -> first + " and " + next);
   }
 
   /** Completes when those calls have ended that are under way now. */

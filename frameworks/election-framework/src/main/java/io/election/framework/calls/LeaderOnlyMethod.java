@@ -283,7 +283,7 @@ public final class LeaderOnlyMethod {
               + description
               + " is skipped while this replica finishes a run of "
               + run.get()
-              + "; if the call is a part of that run, wrap it in LeaderCall.run on its thread; later skips are not logged");
+              + "; if the call is a part of such a run, wrap it in LeaderCall.run on its thread; later skips are not logged");
     } else if (!hasSkipped.getAndSet(true)) {
       LOG.log(
           Level.INFO,
