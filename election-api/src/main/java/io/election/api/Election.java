@@ -60,7 +60,7 @@ public interface Election {
    * the call on.
    *
    * @param timeout the longest wait; zero or less only looks
-   * @return the leader, or empty if none became known within the timeout or this node has stopped.
+   * @return the leader, or empty if none became known before the timeout or the stop of this node.
    *     That does not prove that nobody leads: the server may be out of reach
    * @throws InterruptedException if the thread is interrupted while it waits
    * @throws IllegalStateException if the thread must not wait, as in {@link #awaitLeadership}

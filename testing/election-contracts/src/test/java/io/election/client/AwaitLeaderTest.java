@@ -69,6 +69,20 @@ class AwaitLeaderTest {
   }
 
   @Test
+  void waitOfAListenerDoesNotHoldUpTheDrain() throws Exception {
+    ElectionClient cy = cluster.client().name("cy").drainTimeout(Duration.ofHours(1)).open();
+    Election led = cy.election("orders");
+    assertThat(led.awaitLeadership(FOR_EVER)).isPresent();
+    Election watched = cy.watch("billing");
+    FutureTask<Optional<Leader>> wait = new FutureTask<>(() -> watched.awaitLeader(FOR_EVER));
+    led.subscribe(event -> wait.run());
+
+    cy.close();
+
+    assertThat(wait.get()).isEmpty();
+  }
+
+  @Test
   void leavingEndsTheWait() throws Exception {
     Future<Optional<Leader>> wait = waiting(bob.watch("billing"));
 

@@ -22,15 +22,14 @@ public final class LeaderWait {
       throws InterruptedException {
     long timeoutNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
     long beganNanos = System.nanoTime();
-    while (!hasStopped.getAsBoolean()) {
+    while (true) {
       Optional<L> leader = known.get();
       long leftNanos = timeoutNanos - (System.nanoTime() - beganNanos);
-      if (leader.isPresent() || leftNanos <= 0) {
+      if (leader.isPresent() || leftNanos <= 0 || hasStopped.getAsBoolean()) {
         return leader;
       }
       TimeUnit.NANOSECONDS.sleep(Math.min(POLL_NANOS, leftNanos));
     }
-    return Optional.empty();
   }
 
   /** Runs a container's check for {@code awaitLeadership}, and names the remedy for this wait. */

@@ -350,6 +350,11 @@ abstract class LeaseKeeper {
     return isClosing;
   }
 
+  /** Also true while a stop still grants locks. */
+  final boolean hasBegunToStop() {
+    return isClosing || grantsOnlyLocks;
+  }
+
   final void wake() {
     LockSupport.unpark(thread);
   }

@@ -222,7 +222,7 @@ public final class LeasedElection
   /** The same for a watch, which can outlast this election. For any thread. */
   Optional<Leader> awaitLeader(Election shown, Duration timeout, BooleanSupplier isLeft)
       throws InterruptedException {
-    return work.awaitLeader(shown, timeout, () -> isLeft.getAsBoolean() || keeper.drained.isDone());
+    return work.awaitLeader(shown, timeout, () -> isLeft.getAsBoolean() || keeper.hasBegunToStop());
   }
 
   @Override
