@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** Says in one line why a node could not start. */
 final class StartFailure {
 
+  /** The systemd unit does not restart a node after this exit code. */
+  private static final int WRONG_USAGE = 2;
+
   private StartFailure() {}
 
   /** The end of the process: an ordinary one, or a start that failed. */
@@ -23,8 +26,14 @@ final class StartFailure {
     }
     // Dev mode ends and starts the application within one process at every reload.
     if (LaunchMode.current() == LaunchMode.NORMAL) {
-      System.exit(exitCode);
+      System.exit(failure != null && lacksNativeTls(failure) ? WRONG_USAGE : exitCode);
     }
+  }
+
+  private static boolean lacksNativeTls(Throwable failure) {
+    return causes(failure)
+        .flatMap(cause -> Stream.of(cause.getSuppressed()))
+        .anyMatch(NativeTls.NotLoadedException.class::isInstance);
   }
 
   /** Whether nobody said which node this is. */

@@ -63,6 +63,12 @@ public final class NodeJar {
     // The probation could delay each first leader by ten seconds.
     Stream<String> own =
         isNode ? Stream.of(archive, "-Delection.warm-up=false") : Stream.of(archive);
+    String nativeTls = "-Delection.security.native-tls=";
+    if (isNode
+        && Boolean.getBoolean("native.tls")
+        && Stream.of(arguments).noneMatch(argument -> argument.startsWith(nativeTls))) {
+      own = Stream.concat(own, Stream.of(nativeTls + true));
+    }
     return withoutArchive(Stream.concat(own, jvm.stream()).toList(), arguments);
   }
 

@@ -33,7 +33,11 @@ final class TlsClient {
 
   /** One that shows this certificate, even to a server that says it does not want it. */
   static HttpClient showing(X509Certificate trusted, Identity identity) {
-    return with(context(trusted, new Shown(identity)));
+    return with(contextShowing(trusted, identity));
+  }
+
+  static SSLContext contextShowing(X509Certificate trusted, Identity identity) {
+    return context(trusted, new Shown(identity));
   }
 
   private static HttpClient with(SSLContext context) {

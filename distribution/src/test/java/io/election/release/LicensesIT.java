@@ -41,7 +41,9 @@ class LicensesIT {
     }
 
     ZipFile open() throws IOException {
-      String jar = directory() + name + "-" + version + ".jar";
+      // The list has one entry for the jars of all systems.
+      String system = name.equals("netty-tcnative-boringssl-static") ? "-linux-x86_64" : "";
+      String jar = directory() + name + "-" + version + system + ".jar";
       return new ZipFile(Path.of(System.getProperty("local.repository"), jar).toFile());
     }
   }

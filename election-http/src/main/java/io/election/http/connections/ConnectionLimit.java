@@ -2,6 +2,7 @@ package io.election.http.connections;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * How many connections others may have open to a process, so that the election runs out of neither
@@ -22,6 +23,9 @@ public record ConnectionLimit(long heapBytes, long openFiles) {
   /** What a connection takes of the heap, at most. The benchmark `load` shows about 10 KiB. */
   private static final int BYTES_EACH = 16 * 1024;
 
+  /** BoringSSL keeps a buffer of 17 KiB for each direction, and its own state. */
+  private static final int NATIVE_BYTES_EACH = 40 * 1024;
+
   /** A stream of named elections also keeps a part of its list. */
   private static final int BYTES_OF_NAME_STREAM = 32 * 1024;
 
@@ -37,7 +41,19 @@ public record ConnectionLimit(long heapBytes, long openFiles) {
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
             ? unix.getMaxFileDescriptorCount()
             : Long.MAX_VALUE;
-    return new ConnectionLimit(Runtime.getRuntime().maxMemory(), openFiles);
+    ConnectionLimit limit = new ConnectionLimit(Runtime.getRuntime().maxMemory(), openFiles);
+    boolean hasNativeTls =
+        ConfigProvider.getConfig()
+            .getOptionalValue("election.security.native-tls", String.class)
+            .orElse("")
+            .strip()
+            .equalsIgnoreCase("true");
+    return hasNativeTls ? limit.withNativeTls() : limit;
+  }
+
+  /** Keeps the buffers of BoringSSL, which lie outside the heap, below half of the heap's size. */
+  ConnectionLimit withNativeTls() {
+    return new ConnectionLimit(heapBytes, Math.min(openFiles, heapBytes / 2 / NATIVE_BYTES_EACH));
   }
 
   /** How many there may be in all. */

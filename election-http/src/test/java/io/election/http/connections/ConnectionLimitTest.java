@@ -35,6 +35,14 @@ class ConnectionLimitTest {
   }
 
   @Test
+  void nativeTlsLowersTheConnectionsAndTheWatchersAlike() {
+    ConnectionLimit limit = new ConnectionLimit(256 << 20, Long.MAX_VALUE).withNativeTls();
+
+    assertThat(limit.all()).isEqualTo(2457);
+    assertThat(limit.watchers()).isEqualTo(1638);
+  }
+
+  @Test
   void thisProcessTakesSome() {
     assertThat(ConnectionLimit.ofThisProcess().watchers()).isPositive();
   }

@@ -83,6 +83,7 @@ final class KeyTable {
                   entry("election.security.certificate", ""),
                   entry("election.security.private-key", ""),
                   entry("election.security.certificate-authority", ""),
+                  entry("election.security.native-tls", "false"),
                   entry("election.security.protect-reads", "false"),
                   entry("election.security.check-login-rules", "true"),
                   entry("election.security.insecure", "false"),

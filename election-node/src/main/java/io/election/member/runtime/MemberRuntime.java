@@ -191,6 +191,7 @@ public final class MemberRuntime implements AutoCloseable {
               new PeerComparison(transport, configuration.members()),
               new StoreWatch(
                   loop::storeTrouble, configuration.directory(), configuration.isStandalone()),
+              CrowdWatch.of(configuration, keys),
               loop.namedTally(),
               tls.isPresent() ? () -> certificatesInFiles : transport::certificates);
       listensFirst = record.restored().listensAlone(configuration.nodeId());

@@ -115,6 +115,11 @@ public record NodeConfiguration(
     keys.flag("election.security.protect-reads");
     keys.flag("election.security.open-steering");
     keys.flag("election.dashboard");
+    boolean isStandalone = keys.optional(STANDALONE, KeyFormat::flag).orElse(false);
+    if (keys.flag(CrowdWatch.NATIVE_TLS) && !isStandalone) {
+      throw new StartRefusedException(
+          "%s works only in node.jar; remove it from this application", CrowdWatch.NATIVE_TLS);
+    }
     Optional<SharedSecret> secret = isAlone ? Optional.empty() : keys.sharedSecret();
     PeerSecurity security = new PeerSecurity(tls, secret);
     try {
@@ -145,7 +150,7 @@ public record NodeConfiguration(
           mode,
           endpoint,
           keys.flag("election.warm-up") && mode == Hosting.Mode.NORMAL && !isAlone,
-          keys.optional(STANDALONE, KeyFormat::flag).orElse(false));
+          isStandalone);
     } catch (StartRefusedException refused) {
       secret.ifPresent(SharedSecret::stopReloading);
       throw refused;

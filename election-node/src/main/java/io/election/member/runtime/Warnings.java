@@ -27,7 +27,7 @@ final class Warnings implements ComparingMonitor {
   private final StoreWatch store;
   private final NamedTally names;
   private final Supplier<List<X509Certificate>> certificates;
-  private final CrowdWatch crowd = new CrowdWatch(Runtime.getRuntime().availableProcessors());
+  private final CrowdWatch crowd;
   private volatile List<String> ofCertificates = List.of();
   private List<String> logged = List.of();
 
@@ -36,6 +36,7 @@ final class Warnings implements ComparingMonitor {
       FoundingWatch founding,
       PeerComparison peers,
       StoreWatch store,
+      CrowdWatch crowd,
       NamedTally names,
       Supplier<List<X509Certificate>> certificates) {
     this.names = names;
@@ -43,6 +44,7 @@ final class Warnings implements ComparingMonitor {
     this.founding = founding;
     this.peers = peers;
     this.store = store;
+    this.crowd = crowd;
     this.certificates = certificates;
   }
 

@@ -2,6 +2,8 @@ package io.election.member.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.LogLines;
+import io.election.member.runtime.CrowdWatch.NativeTls;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.PublicKey;
@@ -15,7 +17,7 @@ class CrowdWatchTest {
   private static final PublicKey EC = key("EC", 256);
   private static final PublicKey RSA = key("RSA", 1024);
 
-  private final CrowdWatch watch = new CrowdWatch(2);
+  private final CrowdWatch watch = new CrowdWatch(2, NativeTls.OFF);
 
   private static PublicKey key(String algorithm, int bits) {
     try {
@@ -47,11 +49,33 @@ class CrowdWatchTest {
   }
 
   @Test
+  void onlyNodeJarAdvisesNativeTls() {
+    CrowdWatch embedded = new CrowdWatch(2, NativeTls.UNAVAILABLE);
+    embedded.look(100, 5_000, RSA);
+
+    assertThat(embedded.warnings()).singleElement().asString().doesNotContain("native-tls");
+    assertThat(look(100, 5_000, RSA)).singleElement().asString().contains("native-tls=true");
+  }
+
+  @Test
+  void nativeTlsRaisesTheLimitAndSaysOnceThatTheOtherNodesNeedIt() {
+    CrowdWatch quick = new CrowdWatch(2, NativeTls.ON);
+    try (LogLines log = LogLines.open()) {
+      quick.look(250, 5_000, RSA);
+      assertThat(quick.warnings()).isEmpty();
+      quick.look(251, 5_000, RSA);
+
+      assertThat(quick.warnings()).singleElement().asString().endsWith("more processors");
+      assertThat(log.told()).filteredOn(line -> line.contains("the other nodes have")).hasSize(1);
+    }
+  }
+
+  @Test
   void nothingIsSaidWithoutTlsWithoutHoldersOrWithEnoughProcessors() {
     assertThat(look(1_000, 5_000, null)).isEmpty();
     assertThat(look(1_000, Long.MAX_VALUE, EC)).isEmpty();
 
-    CrowdWatch large = new CrowdWatch(8);
+    CrowdWatch large = new CrowdWatch(8, NativeTls.OFF);
     large.look(200, 5_000, EC);
     assertThat(large.warnings()).isEmpty();
   }

@@ -458,6 +458,13 @@ public interface ElectionKeys {
     /** A PEM file with the authorities that sign the members' certificates. */
     ConfigValue certificateAuthority();
 
+    /**
+     * {@code true}: {@code node.jar} serves TLS with BoringSSL, so that more clients outlast a
+     * crash. Linux only.
+     */
+    @WithDefault("false")
+    ConfigValue nativeTls();
+
     /** {@code true}: reading needs a login. */
     @WithDefault("false")
     ConfigValue protectReads();

@@ -218,6 +218,9 @@ interface EditorKeys {
     Optional<String> certificateAuthority();
 
     @WithDefault("false")
+    boolean nativeTls();
+
+    @WithDefault("false")
     boolean protectReads();
 
     @WithDefault("true")

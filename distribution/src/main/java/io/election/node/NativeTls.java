@@ -1,0 +1,52 @@
+package io.election.node;
+
+import io.election.quarkus.StartRefused;
+import io.netty.handler.ssl.OpenSsl;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
+import org.eclipse.microprofile.config.Config;
+
+/** Lets BoringSSL serve HTTPS, whose handshakes are cheaper. Without the key, nothing is loaded. */
+@Singleton
+class NativeTls implements HttpServerOptionsCustomizer {
+
+  private static final String KEY = "election.security.native-tls";
+
+  private volatile boolean isLoaded;
+
+  /** Marks the refusal of a start that no restart can mend. */
+  static final class NotLoadedException extends Exception {
+    NotLoadedException(Throwable cause) {
+      super(cause);
+    }
+  }
+
+  /** Runs before the node opens its store, and before the server starts. */
+  void load(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
+      Config config) {
+    if (!config.getOptionalValue(KEY, String.class).orElse("").strip().equalsIgnoreCase("true")) {
+      return;
+    }
+    if (!OpenSsl.isAvailable()) {
+      throw new StartRefused(
+          new NotLoadedException(OpenSsl.unavailabilityCause()),
+          "%s=true cannot load BoringSSL, which needs Linux with glibc on x86-64 or ARM64, and a directory that is writable and not mounted noexec; name one with -Dio.netty.native.workdir, or remove the key",
+          KEY);
+    }
+    isLoaded = true;
+  }
+
+  @Override
+  public void customizeHttpsServer(HttpServerOptions options) {
+    if (isLoaded) {
+      options.setSslEngineOptions(new OpenSSLEngineOptions());
+    }
+  }
+}
