@@ -29,6 +29,10 @@ final class BenchmarkOptions {
     }
   }
 
+  boolean has(String name) {
+    return given.containsKey(name);
+  }
+
   String text(String name, String usual) {
     known.add(name + " '" + usual + "'");
     return Objects.requireNonNullElse(given.remove(name), usual);

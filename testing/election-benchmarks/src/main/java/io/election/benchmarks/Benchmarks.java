@@ -13,7 +13,8 @@ public final class Benchmarks {
         steadiness   unwanted elections of several contenders, at the same time
         small-share  start, fail-over and steadiness of three nodes that share a busy core
         load         requests, half-open connections and watchers on the leader
-        names        many named elections, beside etcd's leases
+        names        many named elections, beside etcd's leases; with --limit-from SESSIONS,
+                     the most sessions that outlast a crash
         followers    the cost of standbys with listeners, in a small and a large table
         engines      fail-over of clients on each engine
         guest        many names on a distant server, and a locked row
@@ -42,7 +43,13 @@ public final class Benchmarks {
         case "steadiness" -> new SteadinessBenchmark(options).run();
         case "small-share" -> new SmallShareBenchmark(options).run();
         case "load" -> new LoadBenchmark(options).run();
-        case "names" -> new NamedElectionsBenchmark(options).run();
+        case "names" -> {
+          if (options.has("--limit-from")) {
+            new SessionLimitBenchmark(options).run();
+          } else {
+            new NamedElectionsBenchmark(options).run();
+          }
+        }
         case "followers" -> new FollowersBenchmark(options).run();
         case "engines" -> new EnginesBenchmark(options).run();
         case "guest" -> new GuestBenchmark(options).run();

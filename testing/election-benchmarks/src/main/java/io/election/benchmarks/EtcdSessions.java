@@ -19,18 +19,32 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NonAtomicVolatileUpdate") // Only the event loop counts.
 final class EtcdSessions extends SessionLoad {
 
-  private final HttpClient http = connection();
+  private final HttpClientOptions options =
+      new HttpClientOptions()
+          .setProtocolVersion(HttpVersion.HTTP_2)
+          .setHttp2ClearTextUpgrade(false);
+  private final HttpClient http;
 
-  EtcdSessions(Vertx vertx, int sessions, int ttlMillis) throws IOException {
-    super(Programs.etcd(100, 500, "--log-level=error"), vertx, sessions, ttlMillis);
+  EtcdSessions(@Nullable NodeCertificates certificates, Vertx vertx, int sessions, int ttlMillis)
+      throws IOException {
+    super(launcher(certificates), vertx, sessions, ttlMillis);
+    if (certificates != null) {
+      certificates.secure(options.setUseAlpn(true));
+    }
+    http = connection();
+  }
+
+  private static ProcessCluster.Launcher launcher(@Nullable NodeCertificates certificates) {
+    ProcessCluster.Launcher plain = Programs.etcd(100, 500, "--log-level=error");
+    return certificates == null
+        ? plain
+        : (cluster, node) ->
+            certificates.secureEtcd(plain.command(cluster, node), node, cluster.port(node));
   }
 
   /** One that all calls share. */
   HttpClient connection() {
-    return vertx.createHttpClient(
-        new HttpClientOptions()
-            .setProtocolVersion(HttpVersion.HTTP_2)
-            .setHttp2ClearTextUpgrade(false));
+    return vertx.createHttpClient(options);
   }
 
   @Override

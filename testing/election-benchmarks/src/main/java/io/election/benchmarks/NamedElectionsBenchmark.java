@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +44,9 @@ final class NamedElectionsBenchmark {
   private static final int MOST_TOGETHER = 100;
 
   /** The JVM flags for so many clients: a heap that need not grow, in large pages. */
-  private static final String FLAGS =
+  static final String FLAGS =
       "-Xms256m -Xmx256m -Xmn160m -XX:SurvivorRatio=3 -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
           + " -XX:+UseTransparentHugePages";
-
-  /** Vert.x logs each broken connection, and a kill breaks a thousand. */
-  private static final Logger VERTX_LOG = Logger.getLogger("io.vertx");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -99,8 +94,8 @@ final class NamedElectionsBenchmark {
     String usualFlags = plainJar.isEmpty() ? FLAGS : FLAGS.replace(" -XX:TieredStopAtLevel=1", "");
     flags = List.of(options.text("--flags", usualFlags).split(" "));
     options.check();
-    if (hasTls && (minutesToHold > 0 || contenders.contains("etcd"))) {
-      throw new BenchmarkOptions.Unusable("--tls works neither with --hold nor with etcd");
+    if (hasTls && minutesToHold > 0) {
+      throw new BenchmarkOptions.Unusable("--tls does not work with --hold");
     }
     List<String> settings = new ArrayList<>(List.of("election.transport=" + transport));
     certificates = hasTls ? NodeCertificates.create(tls) : null;
@@ -111,7 +106,6 @@ final class NamedElectionsBenchmark {
         plainJar.isEmpty()
             ? Programs.node(flags, settings)
             : Programs.plainNode(Path.of(plainJar), flags, settings);
-    VERTX_LOG.setLevel(Level.OFF);
   }
 
   void run() throws Exception {
@@ -128,7 +122,7 @@ final class NamedElectionsBenchmark {
       for (String contender : contenders) {
         try (SessionLoad cluster =
             contender.equals("etcd")
-                ? new EtcdSessions(vertx, sessions, ttlMillis)
+                ? new EtcdSessions(certificates, vertx, sessions, ttlMillis)
                 : new NodeSessions(launcher, certificates, vertx, sessions, ttlMillis)) {
           measure(cluster, count);
           own += cluster.end();

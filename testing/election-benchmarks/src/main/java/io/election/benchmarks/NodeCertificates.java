@@ -3,6 +3,8 @@ package io.election.benchmarks;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.ProcessCluster;
+import io.vertx.core.net.ClientOptionsBase;
+import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ record NodeCertificates(Path directory) {
    * @param kind {@code p256} or {@code rsa2048}
    */
   static NodeCertificates create(String kind) throws IOException {
+    Programs.require("openssl");
     Path directory = Files.createTempDirectory("election-benchmark-tls");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> LocalHost.delete(directory)));
     String key = kind.equals("p256") ? "EC -groupname secp256r1" : "RSA -keysize 2048";
@@ -29,6 +32,9 @@ record NodeCertificates(Path directory) {
       String names = " -dname CN=" + name + " -ext san=ip:127.0.0.1,dns:" + name;
       keytool(directory, name, "-genkeypair -keyalg " + key + names);
       keytool(directory, name, "-exportcert -rfc -file " + name + ".crt");
+      String export = "openssl pkcs12 -nocerts -nodes -in %s.p12 -out %s.key -passin pass:%s";
+      LoggedProcess.run(
+          directory, List.of(Markdown.format(export, name, name, PASSWORD).split(" ", -1)));
       trusted.append(Files.readString(directory.resolve(name + ".crt")));
     }
     Files.writeString(directory.resolve(TRUSTED), trusted);
@@ -50,7 +56,21 @@ record NodeCertificates(Path directory) {
         "quarkus.tls.peers.trust-store.pem.certs=" + directory.resolve(TRUSTED));
   }
 
-  PemTrustOptions trust() {
-    return new PemTrustOptions().addCertPath(directory.resolve(TRUSTED).toString());
+  /** Lets a member of etcd serve its clients with the certificate of a node. */
+  List<String> secureEtcd(List<String> command, int node, int clientPort) {
+    List<String> secured = new ArrayList<>(command);
+    String address = "://127.0.0.1:" + clientPort;
+    secured.replaceAll(word -> word.replace("http" + address, "https" + address));
+    secured.add("--cert-file=" + directory.resolve("node-" + node + ".crt"));
+    secured.add("--key-file=" + directory.resolve("node-" + node + ".key"));
+    return secured;
+  }
+
+  /** Real clients have their own machines, so the load uses BoringSSL, which costs the least. */
+  void secure(ClientOptionsBase client) {
+    client
+        .setSsl(true)
+        .setSslEngineOptions(new OpenSSLEngineOptions())
+        .setTrustOptions(new PemTrustOptions().addCertPath(directory.resolve(TRUSTED).toString()));
   }
 }

@@ -50,8 +50,8 @@ final class NodeSessions extends SessionLoad {
     super(launcher, vertx, sessions, ttlMillis);
     WebSocketClientOptions streams = new WebSocketClientOptions().setMaxConnections(100_000);
     if (certificates != null) {
-      options.setSsl(true).setTrustOptions(certificates.trust());
-      streams.setSsl(true).setTrustOptions(certificates.trust());
+      certificates.secure(options);
+      certificates.secure(streams);
     }
     http = vertx.createHttpClient(options);
     sockets = vertx.createWebSocketClient(streams);

@@ -14,10 +14,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 
 /** A cluster and the sessions that lead names on it. All sessions run on one event loop. */
 abstract class SessionLoad implements AutoCloseable {
+
+  /** Even with RSA, so many new sessions at once do not overload a node. */
+  private static final int JOINING_TOGETHER = 50;
+
+  /** Vert.x logs each broken connection, and a kill breaks a thousand. */
+  private static final Logger VERTX_LOG = Logger.getLogger("io.vertx");
 
   final int ttlMillis;
 
@@ -30,7 +38,8 @@ abstract class SessionLoad implements AutoCloseable {
   final ProcessCluster processes;
   final Vertx vertx;
   private final Context loop;
-  private final int sessions;
+  private volatile int sessions;
+  private int started;
   private final List<Candidate> candidates = new ArrayList<>();
 
   /** The processor time of the nodes that have ended. */
@@ -49,6 +58,7 @@ abstract class SessionLoad implements AutoCloseable {
     this.vertx = vertx;
     this.loop = vertx.getOrCreateContext();
     this.sessions = sessions;
+    VERTX_LOG.setLevel(Level.OFF);
   }
 
   abstract Candidate candidate(int number);
@@ -107,18 +117,49 @@ abstract class SessionLoad implements AutoCloseable {
     return answer.otherwise(false).toCompletionStage().toCompletableFuture().get();
   }
 
-  /** Begins all sessions, at this node. */
+  /** Begins all missing sessions, at this node. */
   void attach(int leader) throws Exception {
     loop.runOnContext(
         now -> {
-          for (int i = 0; i < sessions; i++) {
-            Candidate candidate = candidate(i);
+          while (candidates.size() < sessions) {
+            Candidate candidate = candidate(started++);
             candidate.node = leader;
             candidates.add(candidate);
             candidate.attach();
           }
         });
     await("all sessions are attached", () -> isRenewedAfter(0));
+  }
+
+  /**
+   * Ends or begins sessions until so many lead one name each. Those of etcd are spread over its
+   * members, which pass renewals on.
+   */
+  void resize(int count) throws Exception {
+    sessions = Math.min(sessions, count);
+    onLoop(
+        () -> {
+          while (candidates.size() > count) {
+            candidates.remove(candidates.size() - 1).close();
+          }
+        });
+    int leader = awaitSettled();
+    int earlier = sessions;
+    while (sessions < count) {
+      sessions = Math.min(count, sessions + JOINING_TOGETHER);
+      attach(leader);
+    }
+    onLoop(
+        () -> {
+          for (int i = 0; i < count; i++) {
+            Candidate candidate = candidates.get(i);
+            candidate.turnTo(ProcessCluster.NODES.get(i % ProcessCluster.NODES.size()));
+            if (i >= earlier) {
+              candidate.want(List.of("jobs/" + (started - count + i)), 1);
+            }
+          }
+        });
+    await("all names have a leader", () -> countNames() >= count);
   }
 
   /** Has each session lead so many names. */
@@ -169,7 +210,7 @@ abstract class SessionLoad implements AutoCloseable {
     onLoop(
         () ->
             vertx.setPeriodic(
-                2,
+                10,
                 timer -> {
                   if (condition.getAsBoolean()) {
                     vertx.cancelTimer(timer);
