@@ -8,6 +8,7 @@ import io.election.api.store.PersistentState;
 import io.election.cli.KeptRecord;
 import io.election.cli.Ran;
 import io.election.engine.ForcedCluster;
+import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +31,8 @@ class ForceNewClusterCommandTest {
 
   private static final String YES = "--yes-i-lose-the-other-members";
 
-  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
+  /** The command also tries TLS, which would block a server with one thread until the timeout. */
+  @AutoClose private final ScriptedNode other = ScriptedNode.concurrent();
 
   private final Member self;
 
@@ -88,7 +90,7 @@ class ForceNewClusterCommandTest {
   /** Who is in a hurry forgets that the node is stopped because this command needs it to be. */
   @Test
   void aMemberThatStillRunsIsNotLost() throws IOException {
-    String running = nodes.node().says(ScriptedNodes.leading(3, 9)).url();
+    String running = other.says(ScriptedNodes.leading(3, 9)).url();
     PersistentState before = record(self, member(2, ScriptedNodes.nobody()), member(3, running));
     KeptRecord node = KeptRecord.of(before);
 
@@ -178,7 +180,7 @@ class ForceNewClusterCommandTest {
 
   @Test
   void aNodeIsFoundAtAnAddressOfTheSettingsAndCannotBeDeclaredAbsent() throws IOException {
-    Member moved = member(2, nodes.node().says(ScriptedNodes.leading(2, 9)).url());
+    Member moved = member(2, other.says(ScriptedNodes.leading(2, 9)).url());
     KeptRecord node =
         KeptRecord.of(record(self, member(2, ScriptedNodes.nobody())))
             .configuredWith(moved.address());
@@ -188,7 +190,7 @@ class ForceNewClusterCommandTest {
 
   @Test
   void theNodeMustNotRunOnAnotherDirectoryEither() throws IOException {
-    Member twin = member(1, nodes.node().says(ScriptedNodes.leading(1, 9)).url());
+    Member twin = member(1, other.says(ScriptedNodes.leading(1, 9)).url());
 
     assertRefused(
         KeptRecord.of(record(twin, member(2, ScriptedNodes.nobody()))), twin.address(), YES);
