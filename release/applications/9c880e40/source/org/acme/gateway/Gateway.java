@@ -42,7 +42,9 @@ public final class Gateway {
           });
 
       Election first = wrap(ada.election("orders"));
-      first.awaitLeadership(Duration.ofMinutes(1)).orElseThrow();
+      if (first.awaitLeadership(Duration.ofMinutes(1)).isEmpty()) {
+        return "ada does not lead";
+      }
       Leader before = heard.take();
       boolean hasRun = ada.runExclusively("reports/Zürich", Duration.ofMinutes(1), () -> {});
 
