@@ -73,9 +73,14 @@ class AdminCertificateIT {
           .as("a member's certificate")
           .isEqualTo(403);
       assertNoHandshake(
-          "expired", showing(person(authority, "ada", Duration.ofHours(-1))), url, verb);
+          "expired",
+          TlsClient.EXPIRED,
+          showing(person(authority, "ada", Duration.ofHours(-1))),
+          url,
+          verb);
       assertNoHandshake(
           "another CA",
+          TlsClient.FORGED,
           showing(person(new CertificateAuthority("the members' CA"), "ada", DAY)),
           url,
           verb);
@@ -127,10 +132,11 @@ class AdminCertificateIT {
     return HttpCalls.send(client, HttpCalls.request("POST", url + "/election/" + verb, ""));
   }
 
-  private static void assertNoHandshake(String what, HttpClient client, String url, String verb) {
+  private static void assertNoHandshake(
+      String what, String alert, HttpClient client, String url, String verb) {
     assertThat(catchThrowable(() -> order(client, url, verb)))
         .as(what)
         .isInstanceOf(SSLException.class)
-        .hasMessageContaining("certificate_unknown");
+        .hasMessageContaining(alert);
   }
 }

@@ -143,14 +143,14 @@ class MutualTlsIT {
           PeerMessage.higherTerm("other", other).send(showing(authority.issue(member)), url));
       assertNoHandshake(
           "expired",
-          "certificate_unknown",
+          TlsClient.EXPIRED,
           showing(
               authority.issue(
                   "CN=a member", CertificateAuthority.validFor(Duration.ofHours(-1)), member)),
           url);
       assertNoHandshake(
           "wrong CA",
-          "certificate_unknown",
+          TlsClient.FORGED,
           showing(new CertificateAuthority("the members' CA").issue(member)),
           url);
       assertNoPlainText(observer.port(asked));

@@ -32,6 +32,9 @@ public final class NodeJar {
           "-XX:ArchiveRelocationMode=0",
           "-Xshare:auto");
 
+  /** Whether this run gives all nodes BoringSSL. */
+  static final boolean HAS_NATIVE_TLS = Boolean.getBoolean("native.tls");
+
   private NodeJar() {}
 
   /** {@code java -jar node.jar ARGUMENTS} in this directory. */
@@ -65,7 +68,7 @@ public final class NodeJar {
         isNode ? Stream.of(archive, "-Delection.warm-up=false") : Stream.of(archive);
     String nativeTls = "-Delection.security.native-tls=";
     if (isNode
-        && Boolean.getBoolean("native.tls")
+        && HAS_NATIVE_TLS
         && Stream.of(arguments).noneMatch(argument -> argument.startsWith(nativeTls))) {
       own = Stream.concat(own, Stream.of(nativeTls + true));
     }

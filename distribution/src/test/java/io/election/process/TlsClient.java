@@ -20,6 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** Clients that speak TLS to nodes. */
 final class TlsClient {
 
+  /** The alert for an expired certificate. BoringSSL is more exact than the JDK. */
+  static final String EXPIRED =
+      NodeJar.HAS_NATIVE_TLS ? "certificate_expired" : "certificate_unknown";
+
+  /** The alert for a certificate of another authority that has a trusted name. */
+  static final String FORGED = NodeJar.HAS_NATIVE_TLS ? "bad_certificate" : "certificate_unknown";
+
   private TlsClient() {}
 
   /**
