@@ -29,7 +29,7 @@ final class CrowdWatch {
   private static final long RSA_MILLIS = 60;
 
   /** With BoringSSL, the kind of key hardly matters. */
-  private static final long NATIVE_MILLIS = 10;
+  private static final long NATIVE_MILLIS = 16;
 
   /**
    * The handshakes may take a quarter of the ttl on all processors. A third of the lease may be

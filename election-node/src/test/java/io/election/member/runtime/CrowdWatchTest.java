@@ -61,9 +61,9 @@ class CrowdWatchTest {
   void nativeTlsRaisesTheLimitAndSaysOnceThatTheOtherNodesNeedIt() {
     CrowdWatch quick = new CrowdWatch(2, NativeTls.ON);
     try (LogLines log = LogLines.open()) {
-      quick.look(250, 5_000, RSA);
+      quick.look(156, 5_000, RSA);
       assertThat(quick.warnings()).isEmpty();
-      quick.look(251, 5_000, RSA);
+      quick.look(157, 5_000, RSA);
 
       assertThat(quick.warnings()).singleElement().asString().endsWith("more processors");
       assertThat(log.told()).filteredOn(line -> line.contains("the other nodes have")).hasSize(1);
