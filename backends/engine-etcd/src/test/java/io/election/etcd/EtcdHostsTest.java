@@ -72,6 +72,12 @@ class EtcdHostsTest {
       giveAddressTo(ours);
       assertThat(read(etcd)).isEqualTo(2);
     }
+
+    // The right identity does not excuse another cluster id.
+    hosts.answered(42, false);
+    try (EtcdConnection etcd = connect(named, hosts)) {
+      assertThatThrownBy(() -> read(etcd)).hasMessageContaining("another cluster");
+    }
   }
 
   @Test

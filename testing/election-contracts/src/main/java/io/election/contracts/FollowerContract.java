@@ -115,7 +115,7 @@ public abstract class FollowerContract {
           }
         });
     assertThat(watched.awaitLeader(PATIENCE)).as("the watcher's first answer").isPresent();
-    assertThat(asked.awaitLeader(PATIENCE)).as("the first answer").isPresent();
+    await("the first answer", () -> asked.leader().isPresent());
     awaitKnowledge("at the start", asked, watched);
 
     Replica stopped = replaceLeader();
