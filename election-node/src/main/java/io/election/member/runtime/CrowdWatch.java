@@ -101,7 +101,9 @@ final class CrowdWatch {
         "so many clients may lose their names if the leader crashes, because the next one needs too long for their TLS handshakes; give them a ttl of %d s, which election.named.max-ttl must allow, or give the nodes more processors%s%s",
         advisedMillis / 1_000,
         isRsa && nativeTls != NativeTls.ON ? " or EC keys instead of RSA" : "",
-        nativeTls == NativeTls.OFF ? ", or set " + NATIVE_TLS + "=true on all of them" : "");
+        nativeTls == NativeTls.OFF
+            ? ", or on Linux set " + NATIVE_TLS + "=true on all of them"
+            : "");
   }
 
   synchronized List<String> warnings() {
