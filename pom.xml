@@ -613,18 +613,18 @@
                 </group>
                 <group>
                   <title>For programs that run or control Raft nodes</title>
-                  <packages>io.election.client:io.election.member*</packages>
+                  <packages>io.election.api.json:io.election.client:io.election.member*</packages>
                 </group>
                 <group>
                   <title>For implementers</title>
-                  <packages>io.election.api.lease:io.election.api.named:io.election.api.store:io.election.api.transport:io.election.api.work:io.election.client.lease:io.election.contracts*:io.election.engine.loop:io.election.storage.tck*</packages>
+                  <packages>io.election.api.file:io.election.api.lease:io.election.api.named:io.election.api.store:io.election.api.transport:io.election.api.work:io.election.client.lease:io.election.contracts*:io.election.engine.driver:io.election.engine.loop:io.election.storage.tck*</packages>
                 </group>
               </groups>
               <!-- The internals. StableClassesTest checks that exactly release/stable/api.txt remains. -->
               <sourceFileExcludes>
                 <sourceFileExclude>**/internal/**</sourceFileExclude>
-                <sourceFileExclude>io/election/api/file/*</sourceFileExclude>
-                <sourceFileExclude>io/election/api/json/*</sourceFileExclude>
+                <sourceFileExclude>io/election/api/file/Pem.java</sourceFileExclude>
+                <sourceFileExclude>io/election/api/file/SecretFile.java</sourceFileExclude>
                 <sourceFileExclude>io/election/api/log/*</sourceFileExclude>
                 <sourceFileExclude>io/election/api/thread/*</sourceFileExclude>
                 <sourceFileExclude>io/election/cdi/*</sourceFileExclude>
@@ -635,7 +635,12 @@
                 <sourceFileExclude>io/election/client/participation/*</sourceFileExclude>
                 <sourceFileExclude>io/election/client/partition/*</sourceFileExclude>
                 <sourceFileExclude>io/election/engine/*</sourceFileExclude>
-                <sourceFileExclude>io/election/engine/driver/*</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/driver/ElectionLoop.java</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/driver/LastWill.java</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/driver/LoopControl.java</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/driver/MachineDriver.java</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/driver/NodeDescription.java</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/driver/PublishedView.java</sourceFileExclude>
                 <sourceFileExclude>io/election/engine/named/*</sourceFileExclude>
                 <sourceFileExclude>io/election/framework/**</sourceFileExclude>
                 <sourceFileExclude>io/election/http/**</sourceFileExclude>

@@ -254,6 +254,10 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
     return participation.watch(name);
   }
 
+  /**
+   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #watch} to see who leads.
+   */
+  @Deprecated(since = "0.8.0")
   @Override
   public LeaseControl leaseControl() {
     return participation;

@@ -286,7 +286,10 @@ public final class LeasedElections implements BackendElections, WatchableElectio
         : BackendElections.super.runOnce(id, due, task);
   }
 
-  /** Serves the framework layers. An application does not need it. */
+  /**
+   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #runOnce} to run a job.
+   */
+  @Deprecated(since = "0.8.0")
   public Optional<JobDriver> jobDriver() {
     return jobs;
   }
@@ -296,6 +299,10 @@ public final class LeasedElections implements BackendElections, WatchableElectio
     return participation.watch(name);
   }
 
+  /**
+   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #watch} to see who leads.
+   */
+  @Deprecated(since = "0.8.0")
   @Override
   public LeaseControl leaseControl() {
     return participation;

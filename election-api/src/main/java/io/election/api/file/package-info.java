@@ -1,5 +1,5 @@
 /**
- * For Election's own modules: reads the files that people write, and reads credentials again when
+ * Reads the files that people write, and reads credentials again when
  * they change. Applications do not need this package.
  */
 @NullMarked

@@ -1,6 +1,5 @@
 /**
- * Reads and writes JSON for the modules that must not bring a library. Applications do not need
- * this package.
+ * Reads and writes JSON for the modules that must not bring a library. {@code NodeClient} takes and returns these values.
  */
 @NullMarked
 package io.election.api.json;

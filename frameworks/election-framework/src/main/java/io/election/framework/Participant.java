@@ -66,6 +66,7 @@ record Participant(
         Optional.of(node.control()));
   }
 
+  @SuppressWarnings("deprecation") // These methods are deprecated only for applications.
   static Participant of(ElectionClient client, String name) {
     return new Participant(
         () -> {
@@ -80,6 +81,7 @@ record Participant(
         Optional.empty());
   }
 
+  @SuppressWarnings("deprecation") // These methods are deprecated only for applications.
   static Participant of(LeasedElections client, String engine, String name, IntSupplier id) {
     Supplier<Engine> described = () -> new Engine(engine, client.description());
     return new Participant(

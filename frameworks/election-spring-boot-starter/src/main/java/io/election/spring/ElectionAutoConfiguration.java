@@ -45,6 +45,8 @@ import org.springframework.util.ClassUtils;
 /**
  * Offers {@link Election}, {@link Elections} and {@link ElectionMonitor}, unless the application
  * has its own, and makes {@code @LeaderOnly} work. It comes last, so that it sees all other beans.
+ *
+ * <p>The name of this class is stable, so an application may import or exclude it.
  */
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

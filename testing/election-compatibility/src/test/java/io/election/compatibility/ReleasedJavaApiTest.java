@@ -40,6 +40,20 @@ class ReleasedJavaApiTest {
   }
 
   @Test
+  void releasedMethodsWithAnInternalTypeAreDeprecated() throws IOException, ClassNotFoundException {
+    List<Class<?>> api = types(StableClasses.api());
+    List<String> names = api.stream().map(Class::getName).toList();
+
+    assertThat(
+            api.stream()
+                .flatMap(ReleasedJavaApiTest::visibleMethods)
+                .filter(method -> !method.isAnnotationPresent(Deprecated.class))
+                .map(Executable::toGenericString)
+                .filter(signature -> namesOtherType(signature, names)))
+        .isEmpty();
+  }
+
+  @Test
   void anInternalTypeInAnUnreleasedSignatureIsFound() throws IOException, ClassNotFoundException {
     String line =
         "io.election.client.ElectionClient: public io.election.api.internal.LeaseControl leaseControl()";
@@ -65,8 +79,12 @@ class ReleasedJavaApiTest {
     return api.stream()
         .flatMap(ReleasedJavaApiTest::describe)
         .filter(line -> !released.contains(promised(line)))
-        .filter(line -> OUR_TYPE.matcher(line).results().anyMatch(t -> !names.contains(t.group())))
+        .filter(line -> namesOtherType(line, names))
         .toList();
+  }
+
+  private static boolean namesOtherType(String line, List<String> types) {
+    return OUR_TYPE.matcher(line).results().anyMatch(type -> !types.contains(type.group()));
   }
 
   private static List<String> newKinds(Set<String> released)
@@ -117,6 +135,12 @@ class ReleasedJavaApiTest {
             .flatMap(ReleasedJavaApiTest::withNested));
   }
 
+  private static Stream<Executable> visibleMethods(Class<?> type) {
+ return Stream.<Executable>concat(
+            Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
+        .filter(method -> isVisible(method.getModifiers()) && !method.isSynthetic());
+}
+
   private static boolean isVisible(int modifiers) {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
@@ -135,9 +159,7 @@ class ReleasedJavaApiTest {
     Stream.of(type.getDeclaredFields())
         .filter(field -> isVisible(field.getModifiers()))
         .forEach(field -> facts.add(field.toGenericString()));
-    Stream.<Executable>concat(
-            Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
-        .filter(method -> isVisible(method.getModifiers()) && !method.isSynthetic())
+    visibleMethods(type)
         .forEach(method -> facts.add(method.toGenericString()));
     Stream.of(type.getDeclaredMethods())
         .filter(element -> element.getDefaultValue() != null)

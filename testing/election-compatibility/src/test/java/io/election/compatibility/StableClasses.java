@@ -36,6 +36,11 @@ final class StableClasses {
     return Stream.concat(api().stream(), read("retained.txt").stream()).toList();
   }
 
+  /** Returns the other public classes that may stay outside the internal packages. */
+  static List<String> unmarked() throws IOException {
+    return read("unmarked.txt");
+  }
+
   private static List<String> read(String name) throws IOException {
     return Files.readAllLines(Path.of("../../release/stable", name)).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))

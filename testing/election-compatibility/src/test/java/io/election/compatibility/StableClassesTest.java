@@ -39,6 +39,21 @@ class StableClassesTest {
   }
 
   @Test
+  void newPublicClassesAreStableOrInAnInternalPackage() throws IOException {
+    List<String> unmarked =
+        without(publicClasses(), StableClasses.all()).stream()
+            .filter(name -> !name.contains(".internal."))
+            .toList();
+
+    assertThat(without(unmarked, StableClasses.unmarked()))
+        .as("new public classes; move them to a package that is named internal")
+        .isEmpty();
+    assertThat(without(StableClasses.unmarked(), unmarked))
+        .as("outdated lines of release/stable/unmarked.txt")
+        .isEmpty();
+  }
+
+  @Test
   void guidesAndExamplesOfferOnlyListedClasses() throws IOException {
     Set<String> named = new HashSet<>();
     for (String place : List.of("README.md", "docs/howto", "docs/integration", "docs/reference")) {
