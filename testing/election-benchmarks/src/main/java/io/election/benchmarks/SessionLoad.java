@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
@@ -82,16 +83,16 @@ abstract class SessionLoad implements AutoCloseable {
 
   private boolean isFollowedLeader(int node) throws Exception {
     for (int follower : ProcessCluster.beside(node)) {
-      if (!isTrue(follows(follower))) {
+      if (!isTrue(() -> follows(follower))) {
         return false;
       }
     }
-    return isTrue(leads(node));
+    return isTrue(() -> leads(node));
   }
 
   int awaitLeaderBeside(int other) throws Exception {
     return processes.awaitAny(
-        "a node leads", ProcessCluster.beside(other), 2, node -> isTrue(leads(node)));
+        "a node leads", ProcessCluster.beside(other), 2, node -> isTrue(() -> leads(node)));
   }
 
   /** Ends all nodes, and returns their processor time. */
@@ -113,8 +114,11 @@ abstract class SessionLoad implements AutoCloseable {
     onLoop(() -> move(leader, next));
   }
 
-  private boolean isTrue(Future<Boolean> answer) throws Exception {
-    return answer.otherwise(false).toCompletionStage().toCompletableFuture().get();
+  /** Asks on the event loop, since another thread can subscribe to a response after its end. */
+  private boolean isTrue(Supplier<Future<Boolean>> question) throws Exception {
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    onLoop(() -> question.get().otherwise(false).onSuccess(answer::complete));
+    return answer.get(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Begins all missing sessions, at this node. */
