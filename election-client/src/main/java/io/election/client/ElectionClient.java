@@ -255,7 +255,8 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
   }
 
   /**
-   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #watch} to see who leads.
+   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #watch} to
+   *     see who leads.
    */
   @Deprecated(since = "0.8.0")
   @Override

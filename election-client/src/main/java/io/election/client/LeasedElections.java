@@ -287,7 +287,8 @@ public final class LeasedElections implements BackendElections, WatchableElectio
   }
 
   /**
-   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #runOnce} to run a job.
+   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #runOnce}
+   *     to run a job.
    */
   @Deprecated(since = "0.8.0")
   public Optional<JobDriver> jobDriver() {
@@ -300,7 +301,8 @@ public final class LeasedElections implements BackendElections, WatchableElectio
   }
 
   /**
-   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #watch} to see who leads.
+   * @deprecated Only the framework layers need it, and its type is internal. Use {@link #watch} to
+   *     see who leads.
    */
   @Deprecated(since = "0.8.0")
   @Override

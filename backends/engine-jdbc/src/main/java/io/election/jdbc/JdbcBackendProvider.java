@@ -52,7 +52,8 @@ public final class JdbcBackendProvider implements LeaseBackendProvider, JobStore
   }
 
   /**
-   * @deprecated Only the framework layers need it, and its type is internal. Set {@code election.schedule.store=jdbc} instead.
+   * @deprecated Only the framework layers need it, and its type is internal. Set {@code
+   *     election.schedule.store=jdbc} instead.
    */
   @Deprecated(since = "0.8.0")
   @Override

@@ -1,6 +1,6 @@
 /**
- * Reads the files that people write, and reads credentials again when
- * they change. Applications do not need this package.
+ * Reads the files that people write, and reads credentials again when they change. Applications do
+ * not need this package.
  */
 @NullMarked
 package io.election.api.file;

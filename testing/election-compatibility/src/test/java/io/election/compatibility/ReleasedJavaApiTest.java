@@ -136,10 +136,10 @@ class ReleasedJavaApiTest {
   }
 
   private static Stream<Executable> visibleMethods(Class<?> type) {
- return Stream.<Executable>concat(
+    return Stream.<Executable>concat(
             Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
         .filter(method -> isVisible(method.getModifiers()) && !method.isSynthetic());
-}
+  }
 
   private static boolean isVisible(int modifiers) {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
@@ -159,8 +159,7 @@ class ReleasedJavaApiTest {
     Stream.of(type.getDeclaredFields())
         .filter(field -> isVisible(field.getModifiers()))
         .forEach(field -> facts.add(field.toGenericString()));
-    visibleMethods(type)
-        .forEach(method -> facts.add(method.toGenericString()));
+    visibleMethods(type).forEach(method -> facts.add(method.toGenericString()));
     Stream.of(type.getDeclaredMethods())
         .filter(element -> element.getDefaultValue() != null)
         .forEach(
