@@ -81,9 +81,12 @@
     <excluded.tests>pictures,long</excluded.tests>
     <!-- A module lists here the test classes that take long or need root or other programs. `mvn test` leaves them out. -->
     <slow.tests>NoSlowTest</slow.tests>
-    <!-- The slow classes and the *IT classes that a plain `mvn verify` runs. They need neither root nor other programs. -->
+    <!-- The slow classes and the *IT classes that run below the full tier. They need neither root nor other programs. -->
     <smoke.tests>NoSmokeTest</smoke.tests>
     <smoke.its>NoSmokeIT</smoke.its>
+    <!-- The unit and smoke classes that take more than about five seconds. They run only with a profile. -->
+    <medium.tests>NoMediumTest</medium.tests>
+    <omitted.tests>${medium.tests}</omitted.tests>
     <!-- The profile all-tests widens these two. -->
     <verify.tests>${smoke.tests}</verify.tests>
     <verify.its>${smoke.its}</verify.its>
@@ -353,10 +356,10 @@
             <includes>
               <include>src/*/java/**/*.java</include>
             </includes>
+            <!-- It also removes unused imports. -->
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
             <forbidWildcardImports/>
           </java>
         </configuration>
@@ -426,6 +429,10 @@
                 <includes>
                   <include>${verify.its}</include>
                 </includes>
+                <excludes>
+                  <exclude>**/*$*</exclude>
+                  <exclude>${omitted.tests}</exclude>
+                </excludes>
               </configuration>
             </plugin>
           </plugins>
@@ -441,6 +448,7 @@
                   <excludes>
                     <exclude>**/*$*</exclude>
                     <exclude>${slow.tests}</exclude>
+                    <exclude>${omitted.tests}</exclude>
                   </excludes>
                 </configuration>
               </execution>
@@ -454,12 +462,22 @@
                   <includes>
                     <include>${verify.tests}</include>
                   </includes>
+                  <excludes>
+                    <exclude>**/*$*</exclude>
+                    <exclude>${omitted.tests}</exclude>
+                  </excludes>
                 </configuration>
               </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>medium-tests</id>
+      <properties>
+        <omitted.tests>NoOmittedTest</omitted.tests>
+      </properties>
     </profile>
     <!-- Runs every test that is not tagged long or pictures, and fails if a class was left out. -->
     <profile>
@@ -473,6 +491,7 @@
       <properties>
         <verify.tests>${slow.tests}</verify.tests>
         <verify.its>*IT</verify.its>
+        <omitted.tests>NoOmittedTest</omitted.tests>
         <build.started>${maven.build.timestamp}</build.started>
       </properties>
       <build>

@@ -21,6 +21,7 @@
     <!-- Each starts Quarkus with a configuration of its own. -->
     <slow.tests>DashboardFilesTest,Metrics*Test,NodeHttpTest,OpenApi*Test</slow.tests>
     <smoke.its>LicensesIT,StoryIT</smoke.its>
+    <medium.tests>ModuleDependenciesTest</medium.tests>
     <vertx.version>4.5.34</vertx.version>
     <!-- Quarkus drops the licence files that lie directly in META-INF. -->
     <licenses.directory>${project.build.outputDirectory}/META-INF/licenses</licenses.directory>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>election.client</module.name>
+    <medium.tests>LeaderLineTest,ListedMembersTest</medium.tests>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>election.engine</module.name>
+    <medium.tests>ShapeRulesTest</medium.tests>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>election.tasks</module.name>
+    <medium.tests>JobDriverTest</medium.tests>
   </properties>
 
   <dependencies>

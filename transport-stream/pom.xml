@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>transport.stream</module.name>
+    <medium.tests>MutualTlsStreamTest</medium.tests>
   </properties>
 
   <dependencies>

@@ -22,4 +22,4 @@ jobs:
           java-version: 17
           cache: maven
       # GitHub sets CI=true, which would select the full tier. That needs root and other programs.
-      - run: env -u CI mvn -B -ntp verify
+      - run: env -u CI mvn -B -ntp verify -Pmedium-tests

@@ -20,6 +20,7 @@
     <spring.version>6.2.19</spring.version>
     <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>
     <slow.tests>MariaDb*Test,MySql*Test,PgBouncer*Test,PostgreSql*Test</slow.tests>
+    <medium.tests>DataSourceTroubleTest,H2ServerTest,H2TableTest</medium.tests>
   </properties>
 
   <dependencies>

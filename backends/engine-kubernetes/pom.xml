@@ -16,6 +16,7 @@
   <properties>
     <module.name>engine.kubernetes</module.name>
     <slow.tests>JobObjectsTest,KubernetesElectionsTest,KubernetesGuestTest,ReleasedGatewayTest</slow.tests>
+    <medium.tests>ApiServerTest,LeaseRequestsTest</medium.tests>
   </properties>
 
   <dependencies>

@@ -21,6 +21,7 @@
     <weld.version>5.1.6.Final</weld.version>
     <slow.tests>CdiFollowingTest,CdiCombinationsTest,CdiKitTest,LockEdgesTest,CdiContractTest,CdiJobContractTest,ReplicasTest,ServerJobsTest,SuspensionTest</slow.tests>
     <smoke.tests>CdiContractTest</smoke.tests>
+    <medium.tests>CdiContractTest</medium.tests>
   </properties>
 
   <!-- An application gets our jars alone. The server has all others. -->

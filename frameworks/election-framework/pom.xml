@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>election.framework</module.name>
+    <medium.tests>CallLeaseTest,GuardedCallTest</medium.tests>
   </properties>
 
   <dependencies>

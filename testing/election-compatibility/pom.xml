@@ -19,6 +19,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <smoke.tests>ReleasedApplicationTest</smoke.tests>
+    <medium.tests>ReleasedApplicationTest</medium.tests>
   </properties>
 
   <dependencies>

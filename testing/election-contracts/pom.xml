@@ -16,6 +16,7 @@
   <properties>
     <module.name>election.contracts</module.name>
     <slow.tests>*FollowersTest</slow.tests>
+    <medium.tests>ElectionClientTest,LeasedPartitionsTest,RecordsInMemoryTest</medium.tests>
   </properties>
 
   <dependencies>

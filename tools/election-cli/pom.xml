@@ -16,6 +16,7 @@
   <properties>
     <module.name>election.cli</module.name>
     <slow.tests>CompletionCommandTest,GuardTest,NodeProcessTest,ReleasedJsonTest,WorkHealthTest,WorkTreeTest</slow.tests>
+    <medium.tests>ApplicationCommandsTest,ForceNewClusterCommandTest,HandOverCommandTest,MembersCommandTest,SimulateCommandTest,WatchCommandTest</medium.tests>
   </properties>
 
   <dependencies>

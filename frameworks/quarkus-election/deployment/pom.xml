@@ -18,6 +18,7 @@
     <slow.tests>*Test</slow.tests>
     <!-- The classes of the framework contract. -->
     <smoke.tests>Quarkus*Test</smoke.tests>
+    <medium.tests>QuarkusContractTest,QuarkusDrainTest,QuarkusJobContractTest,QuarkusOnDemandTest</medium.tests>
   </properties>
 
   <dependencies>
