@@ -115,12 +115,18 @@ public final class LeaderCalls {
         .toList();
   }
 
-  /** Names up to three jobs whose runs are under way and may still work. */
+  /**
+   * Names up to three jobs whose runs still have their lease. It must not ask {@code mayWork()},
+   * since a false answer abandons the run (rule J16).
+   */
   public Optional<String> workingRun() {
     return guarded().stream()
         .filter(
             call ->
-                !call.isInner() && call.identity().isPresent() && call.leads() && call.mayWork())
+                !call.isInner()
+                    && call.identity().isPresent()
+                    && call.leads()
+                    && call.lease.covers(call))
         .map(call -> call.description)
         .distinct()
         .sorted()
