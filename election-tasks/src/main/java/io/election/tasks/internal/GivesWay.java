@@ -20,7 +20,7 @@ public interface GivesWay {
   /** Gives way until the registration is closed. It does not block. */
   Registration giveWay(Obstacle obstacle);
 
-  /** Returns whether the latest leadership was given up to any other replica, as by a yield. */
+  /** Returns whether the latest leadership has ended with an offer to any other replica. */
   default boolean hasOffered() {
     return false;
   }

@@ -55,11 +55,17 @@ class UnhealthyReplicaTest {
   @EnableScheduling
   static class Reports {
     private final CountDownLatch ran = new CountDownLatch(1);
+    private volatile Runnable afterRun = () -> {};
 
     @Scheduled(cron = "* * * * * *")
     @LeaderOnly("reports")
     void write() {
       ran.countDown();
+      afterRun.run();
+    }
+
+    void afterEachRun(Runnable action) {
+      afterRun = action;
     }
 
     boolean awaitRun() throws InterruptedException {
@@ -108,16 +114,28 @@ class UnhealthyReplicaTest {
     awaitLeads(ofSecond);
   }
 
+  /** After an early release, the reservation would outlast the rest of the leader that yields. */
   @Test
-  void leaderThatYieldsDoesNotWaitForTheClockSkewEither() throws InterruptedException {
-    var first = replica(Shop.class, Reports.class);
-    assertThat(first.getBean(Reports.class).awaitRun()).isTrue();
-    awaitLeads(elections(first));
-    List<Election> ofSecond = elections(replica(Shop.class));
+  void leaderThatYieldsAfterARunReachesAReplicaWithoutRecords() throws InterruptedException {
+    var first =
+        contexts.start(
+            List.of(Shop.class, Reports.class),
+            "url=" + url,
+            "election.engine=jdbc",
+            "election.schedule.max-clock-skew=3s");
+    Reports reports = first.getBean(Reports.class);
+    assertThat(reports.awaitRun()).isTrue();
+    var second =
+        contexts.start(
+            List.of(Shop.class),
+            "url=" + url,
+            "election.engine=jdbc",
+            "election.schedule.store=none");
+    Election successor = second.getBean(Elections.class).election("reports");
 
-    elections(first).forEach(Election::yieldLeadership);
+    reports.afterEachRun(first.getBean(Elections.class).election("reports")::yieldLeadership);
 
-    awaitLeads(ofSecond);
+    awaitLeads(List.of(successor));
   }
 
   @Test

@@ -609,6 +609,7 @@ abstract class LeaseKeeper {
               + " to other replicas, because its renewals keep coming too late; check the"
               + " connection to the server, or raise the ttl (election.client.ttl)");
     } else if (effect instanceof ClientEffect.Offered<LeasedElection> offer) {
+      offer.election().offered();
       warn(
           "offers "
               + ElectionName.shown(offer.election().name())

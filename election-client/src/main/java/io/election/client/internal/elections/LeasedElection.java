@@ -191,6 +191,10 @@ public final class LeasedElection
     return hasOffered;
   }
 
+  void offered() {
+    hasOffered = true;
+  }
+
   Optional<Obstacle> obstacle() {
     return obstacles.isEmpty()
         ? Optional.empty()
@@ -324,7 +328,6 @@ public final class LeasedElection
    */
   CompletionStage<Void> lost(long token, LossReason reason) {
     self = null;
-    hasOffered = reason == LossReason.RESIGNED;
     givenUpToken = reason == LossReason.LOST_MAJORITY ? givenUpToken : token;
     CompletionStage<Void> stopped =
         work.leadershipEnded(
