@@ -14,7 +14,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.io.File;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 @Path("/orders")
 public class QuarkusShop {
@@ -26,6 +28,21 @@ public class QuarkusShop {
       election.whenLeader().toCompletableFuture().join();
     }
     Edition.failIn("observer");
+    if (ConfigProvider.getConfig()
+        .getOptionalValue("fails-beside-a-call", Boolean.class)
+        .orElse(false)) {
+      election.whenLeader().toCompletableFuture().join();
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      new Thread(() -> workForEver(begun)).start();
+      begun.join();
+      throw new IllegalStateException("the start fails beside a call");
+    }
+  }
+
+  @LeaderOnly
+  void workForEver(CompletableFuture<Void> begun) {
+    begun.complete(null);
+    new CompletableFuture<Void>().join();
   }
 
   @Scheduled(every = "1s")

@@ -1,6 +1,7 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.log.QueuedLogger;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.RuntimeValue;
 import io.quarkus.runtime.ShutdownContext;
 import io.quarkus.runtime.annotations.Recorder;
@@ -15,7 +16,10 @@ public class ElectionRecorder {
 
   /** See {@link FailedStart}. Quarkus runs such tasks in the reverse order of their addition. */
   public void stopAfterFailedStart(ShutdownContext shutdown) {
-    shutdown.addShutdownTask(FailedStart::stop);
+    // A packaged application exits instead, which a drain would delay.
+    if (LaunchMode.current() != LaunchMode.NORMAL) {
+      shutdown.addShutdownTask(FailedStart::stop);
+    }
   }
 
   /** See {@link ElectionUses}. */
