@@ -20,6 +20,7 @@ import org.springframework.test.annotation.DirtiesContext;
     args = "--spring.datasource.url=jdbc:h2:memFS:production;DB_CLOSE_DELAY=-1",
     properties = {
       "url=${spring.datasource.url}",
+      "election.fence.separate-rows=true",
       "election.campaign=on-demand",
       "election.call-wait=1m"
     })

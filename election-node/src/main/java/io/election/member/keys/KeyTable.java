@@ -70,6 +70,7 @@ final class KeyTable {
                   entry("election.client.private-key", ""),
                   entry("election.fence.datasource", ""),
                   entry("election.fence.enlist", ""),
+                  entry("election.fence.separate-rows", ""),
                   entry("election.jdbc.datasource", ""),
                   entry("election.jdbc.schema", ""),
                   entry("election.jdbc.table", ""),

@@ -386,6 +386,13 @@ public interface ElectionKeys {
      */
     // Spring: unused
     ConfigValue enlist();
+
+    /**
+     * Whether tests and dev mode that elect alone raise separate rows. By default only dev mode
+     * does.
+     */
+    // Values: true, false
+    ConfigValue separateRows();
   }
 
   /** The keys {@code election.jdbc.*}. */

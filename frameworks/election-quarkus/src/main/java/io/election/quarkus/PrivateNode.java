@@ -1,8 +1,12 @@
 package io.election.quarkus;
 
+import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.FenceRows;
 import io.quarkus.runtime.LaunchMode;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSourceLoader;
+import io.smallrye.config.SmallRyeConfig;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -17,17 +21,18 @@ final class PrivateNode {
   private static final Pattern ENGINE_OR_CLUSTER =
       Pattern.compile("election\\.(engine|client\\.urls|join|members\\.\\d+)");
 
+  private static final Pattern SOURCE_OF_TESTS =
+      Pattern.compile("test-classes|resources.test|application-test\\.|DevServices");
+
   private static final String PRODUCTION_FILE = "application-prod.properties";
 
   private PrivateNode() {}
 
   static FenceRows fenceRows(Config config, LaunchMode mode) {
+    boolean hasKey = config.getOptionalValue(FenceRows.KEY, String.class).isPresent();
     if (mode == LaunchMode.NORMAL
         || KeyValues.otherEngine(config).isPresent()
-        || Stream.concat(
-                StreamSupport.stream(config.getConfigSources().spliterator(), false),
-                ofProduction())
-            .noneMatch(PrivateNode::namesEngineOrCluster)) {
+        || !(hasKey || replacesEngineOrCluster(config))) {
       return FenceRows.SHARED;
     }
     if (mode == LaunchMode.DEVELOPMENT) {
@@ -36,7 +41,33 @@ final class PrivateNode {
     boolean joinsCluster =
         KeyValues.unchecked(config).nodeId().isPresent()
             && config.getOptionalValue(KeyValues.REPLACED_ENGINE, String.class).isEmpty();
-    return joinsCluster ? FenceRows.SHARED : FenceRows.TEST;
+    return joinsCluster || (!hasKey && hasDatabaseOfTest(config))
+        ? FenceRows.SHARED
+        : FenceRows.TEST;
+  }
+
+  private static boolean replacesEngineOrCluster(Config config) {
+    return Stream.concat(
+            StreamSupport.stream(config.getConfigSources().spliterator(), false), ofProduction())
+        .anyMatch(PrivateNode::namesEngineOrCluster);
+  }
+
+  /** Decides only about a warning. Dev Services rank below files, and overrides above variables. */
+  private static boolean hasDatabaseOfTest(Config config) {
+    String source =
+        ApplicationFences.dataSourceName(KeyValues.unchecked(config))
+            .map(name -> name + ".")
+            .orElse("");
+    ConfigValue url =
+        config
+            .unwrap(SmallRyeConfig.class)
+            .getConfigValue("quarkus.datasource." + source + "jdbc.url");
+    return url.getValue() != null
+        && (url.getProfile() != null
+            || url.getValue().matches("jdbc:(h2:mem|tc):.*")
+            || url.getSourceOrdinal() < ConfigSource.DEFAULT_ORDINAL
+            || url.getSourceOrdinal() > EnvConfigSource.ORDINAL
+            || SOURCE_OF_TESTS.matcher(url.getSourceName()).find());
   }
 
   /** Quarkus does not load the file of another profile. */

@@ -45,6 +45,11 @@ class PrivateNodeTest {
     "TEST, election.campaign=on-demand, SHARED",
     "TEST, election.engine=jdbc %test.election.engine=raft, TEST",
     "TEST, election.members.1=a:1, TEST",
+    "TEST, election.members.1=a:1 quarkus.datasource.jdbc.url=jdbc:mariadb:a, TEST",
+    "TEST, election.members.1=a:1 quarkus.datasource.jdbc.url=jdbc:h2:mem:a, SHARED",
+    "TEST, election.members.1=a:1 %test.quarkus.datasource.jdbc.url=jdbc:mariadb:a, SHARED",
+    "TEST, election.fence.separate-rows=true %test.quarkus.datasource.jdbc.url=jdbc:mariadb:a, TEST",
+    "NORMAL, election.fence.separate-rows=true, SHARED",
     "TEST, election.members.1=a:1 node.id=1, SHARED"
   })
   void rowsAreSeparateOnlyIfTheNodeReplacesSomething(LaunchMode mode, String keys, FenceRows rows)

@@ -33,12 +33,14 @@ final class TestContexts {
     return isTest(environment) && !isSetByTest(environment, ENGINE);
   }
 
-  /** Separates the rows of a test that stays in process, but has the database of production. */
+  /** Recognizes a test that stays in process, but may have the database of production. */
   static FenceRows fenceRows(ConfigurableEnvironment environment) {
     String url = "spring.datasource.url";
+    boolean mayBeShared =
+        !isSetByTest(environment, url)
+            && environment.resolvePlaceholders("${" + url + ":}").matches("jdbc:(?!h2:mem:|tc:).*");
     return staysInProcess(environment)
-            && !isSetByTest(environment, url)
-            && environment.resolvePlaceholders("${" + url + ":}").matches("jdbc:(?!h2:mem:|tc:).*")
+            && (mayBeShared || environment.containsProperty(FenceRows.KEY))
         ? FenceRows.TEST
         : FenceRows.SHARED;
   }

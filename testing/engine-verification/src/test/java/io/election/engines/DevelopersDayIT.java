@@ -104,6 +104,15 @@ class DevelopersDayIT {
       shop.assertWorks(packaged);
       assertThat(packaged.output()).doesNotContain("does not exclude production");
     }
+
+    shop.write(
+        "config/application.properties", "fails-beside-a-call=true\nelection.drain-timeout=10m");
+    try (LoggedProcess failing = shop.startJar("target/quarkus-app/quarkus-run.jar")) {
+      assertThat(failing.exitCode()).isOne();
+      assertThat(failing.output())
+          .contains("the start fails beside a call")
+          .doesNotContain("and waits for");
+    }
   }
 
   private String settingsOfQuarkusGuide() throws IOException {
@@ -132,6 +141,7 @@ class DevelopersDayIT {
         SETTINGS,
         """
         election.campaign=on-demand
+        election.fence.separate-rows=true
         spring.application.name=orders
         spring.datasource.url=%s
         spring.devtools.livereload.enabled=false

@@ -190,15 +190,34 @@ public final class ApplicationFences {
               .findFirst()
               .orElseThrow(() -> refusal(method, "a jar is missing; add io.election:engine-jdbc"))
               .openFences(database, application.settings()::text, application.resources());
-      FenceRows kind = rows.get();
+      FenceRows kind = chooseRows(application);
       FenceStore store =
-          kind == FenceRows.SHARED || hasFakeElection(application.resources())
+          kind == FenceRows.SHARED
               ? new FencesOfTests(table, () -> isTest || application.isInProcess())
               : new SeparateFences(table, kind);
       fences = new OpenFences(method, application.defaultElection(), store, hook);
       opened = fences;
     }
     return fences;
+  }
+
+  /** X5: a test may read the shared rows, so it gets separate ones only on request. */
+  private FenceRows chooseRows(Surroundings application) {
+    FenceRows kind = rows.get();
+    if (kind == FenceRows.SHARED || hasFakeElection(application.resources())) {
+      return FenceRows.SHARED;
+    } else if (application.settings().text(FenceRows.KEY).isPresent()) {
+      return application.settings().flag(FenceRows.KEY) ? kind : FenceRows.SHARED;
+    } else if (kind == FenceRows.DEV) {
+      return kind;
+    }
+    QueuedLogger.create()
+        .log(
+            Level.WARNING,
+            "this test elects alone, so @Fenced can lock out production if that uses the same database; give the test a database of its own, or set "
+                + FenceRows.KEY
+                + " to true if they share one and to false if not");
+    return FenceRows.SHARED;
   }
 
   /** Such a test chooses its own tokens, and may expect them in the shared rows. */

@@ -7,5 +7,8 @@ public enum FenceRows {
   /** Separate rows, since dev mode has replaced the configured engine. */
   DEV,
   /** Separate rows, since a test has replaced the configured engine. */
-  TEST
+  TEST;
+
+  /** Overrules {@link #DEV} if it is false. {@link #TEST} applies only if it is true. */
+  public static final String KEY = "election.fence.separate-rows";
 }

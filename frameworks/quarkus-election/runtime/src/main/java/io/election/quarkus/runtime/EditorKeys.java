@@ -181,6 +181,8 @@ interface EditorKeys {
     Optional<String> datasource();
 
     Optional<String> enlist();
+
+    Optional<String> separateRows();
   }
 
   interface Jdbc {
