@@ -111,7 +111,7 @@ class DevelopersDayIT {
       assertThat(failing.exitCode()).isOne();
       assertThat(failing.output())
           .contains("the start fails beside a call")
-          .doesNotContain("and waits for");
+          .doesNotContain("keeps the lease of");
     }
   }
 
