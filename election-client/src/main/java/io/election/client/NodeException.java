@@ -63,9 +63,8 @@ public final class NodeException extends IOException {
       String reason,
       @Nullable HttpRefusal refusal,
       ConnectionFault fault) {
-    super(
-        url + ": " + reason,
-        new NodeFailure(url + ": " + reason, fault, refusal == null ? "" : refusal.reason()));
+    super(url + ": " + reason);
+    NodeFailure.attach(this, fault, refusal == null ? "" : refusal.reason());
     this.refusal = refusal;
     this.url = url;
     this.problem = problem;

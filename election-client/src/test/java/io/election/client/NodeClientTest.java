@@ -83,6 +83,7 @@ class NodeClientTest {
   private void assertFails(Problem problem, String reason, ThrowingCallable request) {
     assertThat(catchThrowableOfType(NodeException.class, request))
         .hasMessage(node.url() + ": " + reason)
+        .hasNoCause()
         .returns(problem, NodeException::problem)
         .returns(reason, NodeException::reason);
   }
