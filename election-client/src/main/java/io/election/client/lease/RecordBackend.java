@@ -320,7 +320,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   @Override
   public boolean supportsFollowing() {
-    return true;
+    return records.readsInOneRequest();
   }
 
   @Override

@@ -67,7 +67,8 @@ public final class BackendKeeper extends LeaseKeeper {
     this.session = session;
     this.backend = backend;
     this.pollNanos = session.pollNanos();
-    followed.looksUpOnRequest = !backend.supportsFollowing();
+    // Our own backends carry marks, and keep to the budget even if a request reads only one name.
+    followed.looksUpOnRequest = !(backend instanceof LeaderMarks || backend.supportsFollowing());
     backend.onChange(() -> execute(this::look));
     session.onRefusal(this::refused);
   }

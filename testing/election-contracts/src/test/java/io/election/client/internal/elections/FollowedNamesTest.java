@@ -282,9 +282,24 @@ class FollowedNamesTest {
   }
 
   @Test
-  void usersBackendThatSaysSoKeepsToTheBudgetFromTheStart() {
+  void proxyOfABackendThatReadsSingleNamesLooksUpEachQuestion() {
+    names(100).forEach(name -> store(name, "ada", 1));
     Replica watcher =
-        new Replica("bob", backend -> withOptionalMethods(backend, "supportsFollowing"));
+        new Replica(
+            "bob",
+            backend ->
+                withOptionalMethods(backend, "supportsFollowing", "lastSeen", "observeSeveral"));
+    List<Election> watched = names(100).stream().map(watcher::openWatch).toList();
+
+    watched.forEach(Election::leader);
+    pass(STEP.multipliedBy(2));
+
+    assertThat(watched).extracting(FollowedNamesTest::idOf).containsOnly("ada");
+  }
+
+  @Test
+  void usersBackendThatSaysSoKeepsToTheBudgetFromTheStart() {
+    Replica watcher = new Replica("bob", FollowedNamesTest::supportingFollowers);
 
     names(100).forEach(name -> watcher.openWatch(name).leader());
     pass(Duration.ofSeconds(1));
@@ -319,6 +334,18 @@ class FollowedNamesTest {
     elections.forEach(LeasedElection::leader);
     pass(STEP.multipliedBy(2));
     return elections.stream().map(FollowedNamesTest::idOf).toList();
+  }
+
+  private static LeaseBackend supportingFollowers(LeaseBackend backend) {
+    LeaseBackend minimal = withoutOptionalMethods(backend);
+    return (LeaseBackend)
+        Proxy.newProxyInstance(
+            LeaseBackend.class.getClassLoader(),
+            new Class<?>[] {LeaseBackend.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("supportsFollowing")
+                    ? Boolean.TRUE
+                    : method.invoke(minimal, arguments));
   }
 
   private static LeaseBackend withoutOptionalMethods(LeaseBackend backend) {
