@@ -80,18 +80,29 @@ final class WorkTree {
 
   private void searchUntilGone() {
     try {
+      List<ProcessHandle> processes = parentsFirst();
       while (!gone) {
         due.tryAcquire(pause().toNanos(), TimeUnit.NANOSECONDS);
         due.drainPermits();
         boolean rootHasEnded = !root.isAlive();
         // While a process handles SIGTERM, new processes may be its clean-up.
         boolean asks = ending && (!listed || asked.stream().noneMatch(WorkTree::runs));
+        // A search is slow, so the known processes do not wait for it.
+        List<String> earlier = asks && !listed ? presentIds() : List.of();
+        if (!earlier.isEmpty()) {
+          listed = true;
+          ask(processes);
+        }
         look();
         addMarked();
+        processes = parentsFirst();
         if (killing) {
           known.forEach(ProcessHandle::destroyForcibly);
         } else if (asks) {
-          ask(parentsFirst());
+          ask(
+              processes.stream()
+                  .filter(each -> earlier.isEmpty() || earlier.contains(Long.toString(each.pid())))
+                  .toList());
           listed = true;
         }
         gone = rootHasEnded && others() == 0;
@@ -100,6 +111,13 @@ final class WorkTree {
     } catch (InterruptedException exception) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Lists the machine's processes without reading their files; empty if the platform cannot. */
+  private static List<String> presentIds() {
+    String[] names = PROCESSES.toFile().list();
+    List<String> ids = names == null ? List.of() : List.of(names);
+    return ids.contains("self") ? ids : List.of();
   }
 
   private Duration pause() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The search never begins here, so the list of processes never comes. */
+/** The list of processes comes only if a test begins the search. */
 @Timeout(60)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no signals")
 class WorkTreeTest {
@@ -29,6 +29,21 @@ class WorkTreeTest {
     program = new ProcessBuilder("sleep", "1000").start();
     tree = new WorkTree(program, "unused", () -> {});
     tree.askToEnd();
+  }
+
+  @Test
+  void unknownChildGetsSigtermAndTheCleanUpDoesNot() throws Exception {
+    program.destroyForcibly();
+    String script =
+        "trap 'sleep 0.3 && wait && exit 7; exit 1' TERM; sh -c 'echo; exec sleep 100' & wait";
+    program = new ProcessBuilder("sh", "-c", script).start();
+    assertThat(program.inputReader().readLine()).isEmpty();
+    tree = new WorkTree(program, "unused", () -> {});
+
+    tree.askToEnd();
+    tree.search();
+
+    assertThat(program.waitFor()).isEqualTo(7);
   }
 
   @Test
