@@ -93,7 +93,8 @@ final class Peer implements AutoCloseable {
   }
 
   private PeerClient connect() {
-    return new PeerClient(vertx, member, host, settings, tls.to(member, settings));
+    return new PeerClient(
+        vertx, member, host, System::nanoTime, settings, tls.to(member, settings));
   }
 
   int id() {

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,7 @@ final class PeerClient implements AutoCloseable {
   private final Vertx vertx;
   private final Member peer;
   private final HostAddress host;
+  private final LongSupplier lookUpClock;
   private final long timeoutMillis;
   private final long silenceNanos;
   private final Executor eventLoop;
@@ -88,6 +90,7 @@ final class PeerClient implements AutoCloseable {
   /**
    * @param vertx has one event loop, on which the peer is called
    * @param host see {@link #hostOf}
+   * @param lookUpClock spaces the look-ups that notice a move, in nanoseconds
    * @param tls how TLS is spoken to the peer; empty for plain HTTP
    * @throws IllegalArgumentException if the peer's host cannot stand in a URL
    */
@@ -95,11 +98,13 @@ final class PeerClient implements AutoCloseable {
       Vertx vertx,
       Member peer,
       HostAddress host,
+      LongSupplier lookUpClock,
       TransportSettings settings,
       Optional<TlsConfiguration> tls) {
     this.vertx = vertx;
     this.peer = peer;
     this.host = host;
+    this.lookUpClock = lookUpClock;
     silenceNanos = TIMEOUTS_UNTIL_SILENT * settings.rpcTimeout().toNanos();
     eventLoop = task -> runOn(vertx, task);
     timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
@@ -214,7 +219,7 @@ final class PeerClient implements AutoCloseable {
     HostAddress.Found found = chosenLast;
     return found != null
         && (!found.isCurrent() || answer.status() >= 400)
-        && host.hasLeft(found.address(), System.nanoTime());
+        && host.hasLeft(found.address(), lookUpClock.getAsLong());
   }
 
   /** M7: chooses the IP address. The host name stays in the request and in TLS. */

@@ -66,6 +66,7 @@ class DroppedPacketsTest {
         vertx,
         peer,
         PeerClient.hostOf(vertx, peer),
+        System::nanoTime,
         new TransportSettings(1, List.of(peer), TIMEOUT, TIMEOUT, none, LastWords.OFF),
         Optional.empty());
   }

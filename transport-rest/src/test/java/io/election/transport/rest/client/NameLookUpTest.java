@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -145,6 +146,7 @@ class NameLookUpTest {
               lookups.add(new CompletableFuture<>());
               return lookups.get(lookups.size() - 1);
             });
+    AtomicLong clock = new AtomicLong();
     Duration timeout = Duration.ofSeconds(2);
     Vertx vertx = new PeerEventLoop().start();
     try (LoopbackServer server = LoopbackServer.start()) {
@@ -152,7 +154,8 @@ class NameLookUpTest {
       TransportSettings settings =
           new TransportSettings(
               1, List.of(peer), timeout, timeout, PeerSecurity.NONE, LastWords.OFF);
-      try (PeerClient client = new PeerClient(vertx, peer, host, settings, Optional.empty())) {
+      try (PeerClient client =
+          new PeerClient(vertx, peer, host, clock::get, settings, Optional.empty())) {
         assertThat(CallFailure.of(catchThrowable(call(client)::join)))
             .isEqualTo(CallFailure.UNKNOWN_HOST);
         lookups.get(0).complete(InetAddress.getLoopbackAddress());
@@ -165,10 +168,9 @@ class NameLookUpTest {
           answer.join();
           lookups.get(1).completeExceptionally(new UnknownHostException());
         }
-        assertThat(lookups)
-            .as("a peer that answers needs no look-up for each call")
-            .hasSizeLessThan(4);
+        assertThat(lookups).as("a peer that answers needs no look-up for each call").hasSize(2);
 
+        clock.set(Duration.ofSeconds(5).toNanos());
         InetAddress moved = InetAddress.getByAddress(new byte[] {127, 0, 0, 9});
         Awaiting.await(
             "a call goes to the new address, where nobody listens",
