@@ -213,11 +213,14 @@ abstract class HostNameContract {
     return holder;
   }
 
-  final LoggedProcess startStandby(boolean tls) throws InterruptedException {
+  final LoggedProcess startStandby(boolean tls) {
     LoggedProcess standby = start("standby", tls);
     awaitOneLeader();
-    // A replica learns who its server is in the background, and shows nothing of that.
-    Thread.sleep(HostNameReplica.TTL.toMillis() / 2);
+    replicas.stream()
+        .filter(LoggedProcess::isAlive)
+        .forEach(
+            replica ->
+                replica.await(() -> replica.errors().contains(HostNameReplica.KNOWS_SERVER)));
     return standby;
   }
 

@@ -1,5 +1,8 @@
 package io.election.engines;
 
+import static io.election.fixtures.release.Internals.call;
+import static io.election.fixtures.release.Internals.field;
+
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Leader;
@@ -25,6 +28,7 @@ final class HostNameReplica {
 
   static final Duration TTL = Duration.ofSeconds(3);
   static final String LEADS = "leads";
+  static final String KNOWS_SERVER = "knows its server";
 
   private HostNameReplica() {}
 
@@ -32,8 +36,9 @@ final class HostNameReplica {
    * Takes the engine, the server, the file of its authority or nothing, the election, and a name.
    */
   public static void main(String... arguments) throws Exception {
-    Election election =
-        open(arguments[0], arguments[1], arguments[2], arguments[4]).election(arguments[3]);
+    Elections elections = open(arguments[0], arguments[1], arguments[2], arguments[4]);
+    Election election = elections.election(arguments[3]);
+    boolean knowsServer = false;
     String printed = "";
     while (true) {
       String state =
@@ -44,8 +49,31 @@ final class HostNameReplica {
         System.out.println(state);
         printed = state;
       }
+      if (!knowsServer && knowsServer(arguments[0], elections)) {
+        System.err.println(KNOWS_SERVER);
+        knowsServer = true;
+      }
       Thread.sleep(20);
     }
+  }
+
+  /**
+   * Whether it has learnt what it needs without DNS. That happens in the background, and no API
+   * shows it.
+   */
+  private static boolean knowsServer(String engine, Elections elections) {
+    if (engine.equals("etcd")) {
+      Object hosts = field(field(field(elections, "backend"), "etcd"), "hosts");
+      return !(boolean) call(hosts, "needsIdentity")
+          || (boolean) call(call(hosts, "identity"), "isKnown");
+    }
+    if (engine.equals("raft")) {
+      Object driver = field(field(elections, "line"), "driver");
+      Object url = call(driver, "likelyLeader");
+      return !(boolean) call(driver, "mayBeBalancer", url)
+          && (boolean) call(call(field(driver, "hosts"), "hostOf", url), "isKnown");
+    }
+    return true;
   }
 
   private static Elections open(String engine, String server, String authority, String name)
