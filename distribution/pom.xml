@@ -300,7 +300,13 @@
                 <zip destfile="${built}.new" compress="false" encoding="UTF-8" zip64Mode="never">
                   <!-- JarInputStream looks for the manifest only at the beginning. -->
                   <zipfileset src="${built}" includes="META-INF/MANIFEST.MF"/>
-                  <zipfileset src="${built}" excludes="META-INF/MANIFEST.MF" defaultexcludes="false"/>
+                  <zipfileset src="${built}" excludes="META-INF/MANIFEST.MF,META-INF/native/libnetty_tcnative_linux_*"
+                              defaultexcludes="false"/>
+                  <!-- Only NativeTls knows these names. -->
+                  <zipfileset src="${built}" includes="META-INF/native/libnetty_tcnative_linux_x86_64.so"
+                              fullpath="META-INF/native/libnetty_tcnative_election_linux_x86_64.so"/>
+                  <zipfileset src="${built}" includes="META-INF/native/libnetty_tcnative_linux_aarch_64.so"
+                              fullpath="META-INF/native/libnetty_tcnative_election_linux_aarch_64.so"/>
                 </zip>
                 <move file="${built}.new" tofile="${project.basedir}/node.jar"/>
               </target>

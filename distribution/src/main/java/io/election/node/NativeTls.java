@@ -2,6 +2,8 @@ package io.election.node;
 
 import io.election.quarkus.StartRefused;
 import io.netty.handler.ssl.OpenSsl;
+import io.netty.util.internal.NativeLibraryLoader;
+import io.netty.util.internal.PlatformDependent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
@@ -34,6 +36,7 @@ class NativeTls implements HttpServerOptionsCustomizer {
     if (!config.getOptionalValue(KEY, String.class).orElse("").strip().equalsIgnoreCase("true")) {
       return;
     }
+    loadRenamedLibrary();
     if (!OpenSsl.isAvailable()) {
       throw new StartRefused(
           new NotLoadedException(OpenSsl.unavailabilityCause()),
@@ -41,6 +44,20 @@ class NativeTls implements HttpServerOptionsCustomizer {
           KEY);
     }
     isLoaded = true;
+  }
+
+  /**
+   * The jar has the library under a name that Netty does not look for. Otherwise BoringSSL would
+   * become the default of each plug-in and program that shares its class path.
+   */
+  private static void loadRenamedLibrary() {
+    try {
+      NativeLibraryLoader.load(
+          "netty_tcnative_election_linux_" + PlatformDependent.normalizedArch(),
+          OpenSsl.class.getClassLoader());
+    } catch (UnsatisfiedLinkError notLoaded) {
+      // Netty still tries the usual name, which the library has in dev mode.
+    }
   }
 
   @Override

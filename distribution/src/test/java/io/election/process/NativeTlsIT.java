@@ -9,6 +9,8 @@ import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,6 +103,20 @@ class NativeTlsIT {
         assertThat(status(ada, protocol)).isEqualTo("refused");
         assertThat(status(clientOf(members), protocol)).isEqualTo("200");
       }
+    }
+  }
+
+  @Test
+  void programWithTheJarOnItsClassPathKeepsTheTlsOfTheJdk() throws Exception {
+    try (URLClassLoader program =
+        new URLClassLoader(
+            new URL[] {NodeJar.PATH.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+      assertThat(
+              program
+                  .loadClass("io.netty.handler.ssl.SslContext")
+                  .getMethod("defaultClientProvider")
+                  .invoke(null))
+          .hasToString("JDK");
     }
   }
 
