@@ -204,10 +204,12 @@ public final class ApplicationFences {
   /** X5: a test may read the shared rows, so it gets separate ones only on request. */
   private FenceRows chooseRows(Surroundings application) {
     FenceRows kind = rows.get();
-    if (kind == FenceRows.SHARED || hasFakeElection(application.resources())) {
+    if (kind == FenceRows.SHARED) {
       return FenceRows.SHARED;
     } else if (application.settings().text(FenceRows.KEY).isPresent()) {
       return application.settings().flag(FenceRows.KEY) ? kind : FenceRows.SHARED;
+    } else if (hasFakeElection(application.resources())) {
+      return FenceRows.SHARED;
     } else if (kind == FenceRows.DEV) {
       return kind;
     }

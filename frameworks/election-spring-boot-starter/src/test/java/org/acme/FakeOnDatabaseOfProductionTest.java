@@ -1,0 +1,43 @@
+package org.acme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.jdbc.JdbcFences;
+import io.election.test.FakeElection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.acme.TestsOnOneDatabaseTest.Ledger;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.annotation.DirtiesContext;
+
+/** X5: the key also separates the rows of a test that chooses its own tokens. */
+@SpringBootTest(
+    classes = {Contexts.Fake.class, Ledger.class, SpringFenceTest.Transactions.class},
+    properties = {
+      "spring.application.name=shop",
+      "url=jdbc:h2:mem:faked-production;DB_CLOSE_DELAY=-1",
+      "election.fence.separate-rows=true"
+    })
+@DirtiesContext
+class FakeOnDatabaseOfProductionTest {
+
+  @Autowired FakeElection election;
+  @Autowired Ledger ledger;
+  @Autowired DataSource database;
+
+  @Test
+  void productionsLowerTokenPasses() throws SQLException {
+    JdbcTemplate jdbc = new JdbcTemplate(database);
+    election.grant(7);
+
+    ledger.fenced(() -> jdbc.update("insert into entry values (1)"));
+
+    assertThat(jdbc.update("delete from entry")).isOne();
+    try (JdbcFences production = JdbcFences.on(database)) {
+      production.raise("shop", 1);
+    }
+  }
+}
