@@ -13,6 +13,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /** Lets BoringSSL serve HTTPS, whose handshakes are cheaper. Without the key, nothing is loaded. */
 @Singleton
@@ -44,6 +45,10 @@ class NativeTls implements HttpServerOptionsCustomizer {
           KEY);
     }
     isLoaded = true;
+    // A client with another key sends no certificate, so the node cannot report that case itself.
+    Logger.getLogger(NativeTls.class)
+        .info(
+            "HTTPS, if it is configured, uses BoringSSL; the certificates of members and clients need RSA, P-256 or P-384 keys");
   }
 
   /**

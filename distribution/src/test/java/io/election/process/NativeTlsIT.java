@@ -89,6 +89,7 @@ class NativeTlsIT {
     try (LoggedProcess node = start(ON)) {
       node.awaitOutput("Listening on");
       assertThat(libraries(node)).contains("tcnative");
+      assertThat(node.output()).contains("uses BoringSSL", "RSA, P-256 or P-384");
       for (String protocol : PROTOCOLS) {
         staff.write(directory.resolve("staff.crt"));
         SSLContext ada = clientOf(staff);
