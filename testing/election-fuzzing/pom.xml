@@ -19,7 +19,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Which targets are fuzzed, if any: docs/internals/verification.md. -->
     <fuzz.targets>*FuzzTest</fuzz.targets>
-    <medium.tests>SessionRequestsFuzzTest</medium.tests>
   </properties>
 
   <dependencies>
