@@ -136,7 +136,8 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
       if (use.isFenced()) {
         guard.wrap(fence(use));
       }
-      guards.put(use, guard);
+      // Concurrent first calls must share one guard, which remembers what it has logged.
+      guard = Objects.requireNonNullElse(guards.putIfAbsent(use, guard), guard);
     }
     return guard;
   }

@@ -275,8 +275,11 @@ public final class LeaderOnlyMethod {
         Optional.ofNullable(LeaderCalls.of(election)).flatMap(LeaderCalls::workingRun);
     if (onDemand.awaitsStart().getAsBoolean()) {
       LOG.log(Level.WARNING, description + NOT_STARTED);
-    } else if (run.isPresent() && !hasSkippedBesideRun.getAndSet(true)) {
+    } else if (run.isPresent()) {
       hasSkipped.set(true);
+      if (hasSkippedBesideRun.getAndSet(true)) {
+        return;
+      }
       LOG.log(
           Level.WARNING,
           "a call of "
