@@ -344,7 +344,7 @@ class FollowedNamesTest {
             new Class<?>[] {LeaseBackend.class},
             (proxy, method, arguments) ->
                 method.getName().equals("supportsFollowing")
-                    ? Boolean.TRUE
+                    ? true
                     : method.invoke(minimal, arguments));
   }
 
