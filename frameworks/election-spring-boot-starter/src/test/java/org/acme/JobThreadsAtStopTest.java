@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.log.LogQueue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -66,6 +68,38 @@ class JobThreadsAtStopTest {
     }
   }
 
+  /** Calls the store after the drain, and before Boot disconnects the JDK's log from Logback. */
+  static class LateCaller implements SmartLifecycle {
+    private final Store store;
+    private boolean isRunning;
+
+    LateCaller(Store store) {
+      this.store = store;
+    }
+
+    @Override
+    public void start() {
+      isRunning = true;
+    }
+
+    @Override
+    public void stop() {
+      isRunning = false;
+      store.tidy();
+      LogQueue.shared().flush(Contexts.PATIENCE);
+    }
+
+    @Override
+    public boolean isRunning() {
+      return isRunning;
+    }
+
+    @Override
+    public int getPhase() {
+      return Integer.MIN_VALUE + 2;
+    }
+  }
+
   private static void thirtyTimes(Runnable item) {
     ExecutorService pool = Executors.newFixedThreadPool(3);
     try {
@@ -87,7 +121,8 @@ class JobThreadsAtStopTest {
                 SpringFenceTest.Database.class,
                 Progress.class,
                 Store.class,
-                Import.class),
+                Import.class,
+                LateCaller.class),
             "election.engine=jdbc",
             "election.client.ttl=1m",
             "election.drain-timeout=2m");
@@ -97,7 +132,6 @@ class JobThreadsAtStopTest {
     store.tidy();
 
     replica.close();
-    store.tidy();
 
     assertThat(progress.separate).hasValue(0);
     assertThat(progress.included).hasValue(30);
