@@ -96,6 +96,7 @@ class JobThreadsAtStopTest {
 
     @Override
     public int getPhase() {
+      // Boot's logging stops in the phase below.
       return Integer.MIN_VALUE + 2;
     }
   }
@@ -132,6 +133,7 @@ class JobThreadsAtStopTest {
     store.tidy();
 
     replica.close();
+    store.tidy();
 
     assertThat(progress.separate).hasValue(0);
     assertThat(progress.included).hasValue(30);
