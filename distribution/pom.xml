@@ -476,6 +476,8 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
+              <!-- Three new clusters of that priority can fill two processors, and then all lose their leaders. -->
+              <forkCount>2</forkCount>
               <groups>faults</groups>
               <excludedGroups>${excluded.tests}</excludedGroups>
               <jvm>${java.under.faults}</jvm>
