@@ -14,7 +14,13 @@ public final class DaemonThreads {
 
   /** The same for a thread that must not see the inheritable thread-local values of its maker. */
   public static Thread withoutInheritedValues(String name, Runnable task) {
-    return daemon(new Thread(null, task, name, 0, false));
+    Thread thread = new Thread(null, task, name, 0, false);
+    // Unlike Java 17, Java 21 also withholds the context class loader. Quarkus passes it on to the
+    // jobs that this thread submits, and finds their configuration by it.
+    if (Runtime.version().feature() > 17) {
+      thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+    }
+    return daemon(thread);
   }
 
   /** Returns a factory for an executor. All of its threads have the same name. */

@@ -1,0 +1,23 @@
+package io.election.api.thread;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+
+class DaemonThreadsTest {
+
+  /** Java 17 does this by itself, so only a newer JDK tests our code: {@code .ci/long java}. */
+  @Test
+  void threadWithoutInheritedValuesKeepsTheContextClassLoader() throws Exception {
+    ClassLoader application = new ClassLoader() {};
+    FutureTask<Thread> made =
+        new FutureTask<>(() -> DaemonThreads.withoutInheritedValues("made", () -> {}));
+    Thread maker = new Thread(made);
+    maker.setContextClassLoader(application);
+
+    maker.start();
+
+    assertThat(made.get().getContextClassLoader()).isSameAs(application);
+  }
+}
