@@ -17,6 +17,7 @@ public final class DaemonThreads {
     Thread thread = new Thread(null, task, name, 0, false);
     // Unlike Java 17, Java 21 also withholds the context class loader. Quarkus passes it on to the
     // jobs that this thread submits, and finds their configuration by it.
+    // Java 17 skips the call, which a security manager could refuse.
     if (Runtime.version().feature() > 17) {
       thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
     }
