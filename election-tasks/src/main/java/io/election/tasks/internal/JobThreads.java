@@ -20,6 +20,7 @@ public final class JobThreads implements JobPlatform {
   private static final System.Logger LOG = QueuedLogger.create();
 
   private final LongSupplier clock;
+  private final @Nullable ClassLoader application = Thread.currentThread().getContextClassLoader();
 
   /** The driver bounds the calls. A thread may still be ending its call when the next one comes. */
   private final ThreadPoolExecutor callers =
@@ -29,7 +30,7 @@ public final class JobThreads implements JobPlatform {
           10,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          task -> DaemonThreads.withoutInheritedValues("election-job-store", task));
+          task -> newThread("election-job-store", task));
 
   /** Takes the monotonic clock. */
   public JobThreads(LongSupplier clock) {
@@ -70,6 +71,21 @@ public final class JobThreads implements JobPlatform {
     return new Loop(name, step)::wake;
   }
 
+  /**
+   * The thread serves all jobs, and executors take their context class loader from it. So it must
+   * not keep the system class loader of a caller in the common pool.
+   */
+  private Thread newThread(String name, Runnable task) {
+    Thread thread = DaemonThreads.withoutInheritedValues(name, task);
+    ClassLoader inherited = thread.getContextClassLoader();
+    if (application != null
+        && !application.equals(inherited)
+        && ClassLoader.getSystemClassLoader().equals(inherited)) {
+      thread.setContextClassLoader(application);
+    }
+    return thread;
+  }
+
   private final class Loop {
     private final String name;
     private final LongSupplier step;
@@ -88,7 +104,7 @@ public final class JobThreads implements JobPlatform {
       notifyAll();
       if (!hasThread) {
         callers.setKeepAliveTime(10, TimeUnit.SECONDS);
-        DaemonThreads.withoutInheritedValues(name, Survival.ofLoop(LOG, this::run)).start();
+        newThread(name, Survival.ofLoop(LOG, this::run)).start();
         hasThread = true;
       }
     }
