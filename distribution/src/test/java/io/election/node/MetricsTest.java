@@ -24,6 +24,9 @@ class MetricsTest {
   /** Counters follow on a thread of their own, and a disk that stalls may cost a leadership. */
   @Test
   void leaderShowsThatItLeadsAndHowItCameToIt() {
+    // On a busy machine, loading the classes for the first request can use up a whole wait.
+    Metrics.scrape();
+
     Awaitility.await()
         .untilAsserted(
             () -> {

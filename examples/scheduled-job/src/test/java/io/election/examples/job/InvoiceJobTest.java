@@ -19,6 +19,9 @@ class InvoiceJobTest {
 
   @Test
   void leaderIssuesInvoices() {
+    // On a busy machine, loading the classes for the first request can use up a whole wait.
+    get("/invoices").then().statusCode(200);
+
     Awaitility.await()
         .atMost(Duration.ofSeconds(30))
         .until(() -> !get("/invoices").jsonPath().getList("latest").isEmpty());
