@@ -55,4 +55,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- After Java 17, a test cannot install a security manager. -->
+    <profile>
+      <id>without-security-manager</id>
+      <activation>
+        <jdk>[18,)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludedGroups>${excluded.tests},security-manager</excludedGroups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

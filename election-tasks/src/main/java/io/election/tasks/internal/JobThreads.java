@@ -77,11 +77,15 @@ public final class JobThreads implements JobPlatform {
    */
   private Thread newThread(String name, Runnable task) {
     Thread thread = DaemonThreads.withoutInheritedValues(name, task);
-    ClassLoader inherited = thread.getContextClassLoader();
-    if (application != null
-        && !application.equals(inherited)
-        && ClassLoader.getSystemClassLoader().equals(inherited)) {
-      thread.setContextClassLoader(application);
+    try {
+      ClassLoader inherited = thread.getContextClassLoader();
+      if (application != null
+          && !application.equals(inherited)
+          && ClassLoader.getSystemClassLoader().equals(inherited)) {
+        thread.setContextClassLoader(application);
+      }
+    } catch (SecurityException refused) {
+      LOG.log(Level.DEBUG, name + " keeps the context class loader of its caller", refused);
     }
     return thread;
   }
