@@ -20,7 +20,7 @@ public final class JobThreads implements JobPlatform {
   private static final System.Logger LOG = QueuedLogger.create();
 
   private final LongSupplier clock;
-  private final @Nullable ClassLoader application = Thread.currentThread().getContextClassLoader();
+  private final @Nullable ClassLoader application = loaderOfCreator();
 
   /** The driver bounds the calls. A thread may still be ending its call when the next one comes. */
   private final ThreadPoolExecutor callers =
@@ -88,6 +88,15 @@ public final class JobThreads implements JobPlatform {
       LOG.log(Level.DEBUG, name + " keeps the context class loader of its caller", refused);
     }
     return thread;
+  }
+
+  /** Returns null if a security manager hides it. */
+  private static @Nullable ClassLoader loaderOfCreator() {
+    try {
+      return Thread.currentThread().getContextClassLoader();
+    } catch (SecurityException refused) {
+      return null;
+    }
   }
 
   private final class Loop {

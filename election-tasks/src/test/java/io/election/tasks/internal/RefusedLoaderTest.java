@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.security.Permission;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,10 +23,27 @@ class RefusedLoaderTest {
 
     System.setSecurityManager(new FixedLoaders());
     try {
-      assertThat(threads.call(() -> "ran", () -> {}).get(1, MINUTES)).isEqualTo("ran");
+      Future<ClassLoader> seen =
+          threads.call(() -> Thread.currentThread().getContextClassLoader(), () -> {});
+      assertThat(seen.get(1, MINUTES)).isSameAs(ClassLoader.getSystemClassLoader());
     } finally {
       System.setSecurityManager(null);
     }
+  }
+
+  @Test
+  void callRunsIfItsCreatorMayNotReadItsOwnLoader() throws Exception {
+    FutureTask<JobThreads> creation = new FutureTask<>(() -> new JobThreads(System::nanoTime));
+    // A security manager would not check here, since the system loader has loaded JobThreads.
+    new Thread(creation) {
+      @Override
+      public ClassLoader getContextClassLoader() {
+        throw new SecurityException("getClassLoader");
+      }
+    }.start();
+    JobThreads threads = creation.get(1, MINUTES);
+
+    assertThat(threads.call(() -> "ran", () -> {}).get(1, MINUTES)).isEqualTo("ran");
   }
 
   private static final class FixedLoaders extends SecurityManager {
