@@ -3,6 +3,7 @@ package io.election.jdbc;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.election.api.internal.ContextLoader;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
@@ -52,7 +53,7 @@ final class DatabaseThreads {
   private static final Logger LOG = QueuedLogger.create();
 
   private final JdbcTimeouts deadlines;
-  private final @Nullable ClassLoader application = Thread.currentThread().getContextClassLoader();
+  private final ContextLoader application = ContextLoader.ofThisThread();
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private final Connections connections;
   private final CallWorkers onPool;
@@ -90,7 +91,7 @@ final class DatabaseThreads {
   private Thread newThread(String name, Runnable task) {
     // It inherits no thread-local values, such as the tenant of the thread that happens to call.
     Thread thread = DaemonThreads.withoutInheritedValues(name, task);
-    thread.setContextClassLoader(application);
+    application.giveTo(thread);
     threads.removeIf(other -> other.getState() == Thread.State.TERMINATED);
     threads.add(thread);
     return thread;

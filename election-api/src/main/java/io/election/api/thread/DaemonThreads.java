@@ -1,5 +1,6 @@
 package io.election.api.thread;
 
+import io.election.api.internal.ContextLoader;
 import java.util.concurrent.ThreadFactory;
 
 /** Makes the threads of this project, which never keep a process alive. */
@@ -15,12 +16,7 @@ public final class DaemonThreads {
   /** The same for a thread that must not see the inheritable thread-local values of its maker. */
   public static Thread withoutInheritedValues(String name, Runnable task) {
     Thread thread = new Thread(null, task, name, 0, false);
-    // Unlike Java 17, Java 21 also withholds the context class loader. Quarkus passes it on to the
-    // jobs that this thread submits, and finds their configuration by it.
-    // Java 17 skips the call, which a security manager could refuse.
-    if (Runtime.version().feature() > 17) {
-      thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
-    }
+    ContextLoader.inherit(thread);
     return daemon(thread);
   }
 

@@ -1,5 +1,6 @@
 package io.election.engine.loop;
 
+import io.election.api.internal.ContextLoader;
 import io.election.api.thread.DaemonThreads;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -41,10 +42,10 @@ public interface Container {
 
   /** Returns where the calling thread's asynchronous call goes on after a wait. */
   default Executor callersContext() {
-    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    ContextLoader loader = ContextLoader.ofThisThread();
     return work -> {
       Thread thread = newThread("election-call", work);
-      thread.setContextClassLoader(loader);
+      loader.giveTo(thread);
       thread.start();
     };
   }

@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.api.internal.ContextLoader;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
@@ -20,7 +21,7 @@ public final class JobThreads implements JobPlatform {
   private static final System.Logger LOG = QueuedLogger.create();
 
   private final LongSupplier clock;
-  private final @Nullable ClassLoader application = loaderOfCreator();
+  private final ContextLoader application = ContextLoader.ofThisThread();
 
   /** The driver bounds the calls. A thread may still be ending its call when the next one comes. */
   private final ThreadPoolExecutor callers =
@@ -71,32 +72,11 @@ public final class JobThreads implements JobPlatform {
     return new Loop(name, step)::wake;
   }
 
-  /**
-   * The thread serves all jobs, and executors take their context class loader from it. So it must
-   * not keep the system class loader of a caller in the common pool.
-   */
+  /** The thread serves all jobs, and executors take their context class loader from it. */
   private Thread newThread(String name, Runnable task) {
     Thread thread = DaemonThreads.withoutInheritedValues(name, task);
-    try {
-      ClassLoader inherited = thread.getContextClassLoader();
-      if (application != null
-          && !application.equals(inherited)
-          && ClassLoader.getSystemClassLoader().equals(inherited)) {
-        thread.setContextClassLoader(application);
-      }
-    } catch (SecurityException refused) {
-      LOG.log(Level.DEBUG, name + " keeps the context class loader of its caller", refused);
-    }
+    application.replaceSystemLoaderOf(thread);
     return thread;
-  }
-
-  /** Returns null if a security manager hides it. */
-  private static @Nullable ClassLoader loaderOfCreator() {
-    try {
-      return Thread.currentThread().getContextClassLoader();
-    } catch (SecurityException refused) {
-      return null;
-    }
   }
 
   private final class Loop {
