@@ -114,14 +114,6 @@ public sealed interface Input {
   record TableWritten(String text, boolean last) implements Input {}
 
   /**
-   * A connection is closed over which this peer has sent heartbeats.
-   *
-   * @deprecated It has no effect: the preferred successor needs no hint (rule H6).
-   */
-  @Deprecated
-  record ConnectionClosed(int peer) implements Input {}
-
-  /**
    * Work in another process is going to rely on this node's leases, and needs time to stop (rule
    * A3).
    */
