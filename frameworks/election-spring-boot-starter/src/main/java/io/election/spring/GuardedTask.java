@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
  * Runs in the place of one task, and lets its job decide each firing. A skipped firing never
@@ -81,7 +82,7 @@ final class GuardedTask implements SchedulingAwareRunnable {
     hasTrigger = true;
     ScheduledFuture<?> scheduled =
         scheduler.schedule(
-            this,
+            showingMethod(),
             context -> {
               Instant next = trigger.nextExecution(context);
               if (next != null) {
@@ -98,6 +99,18 @@ final class GuardedTask implements SchedulingAwareRunnable {
               return next;
             });
     return scheduled == null ? null : cancellable(scheduled);
+  }
+
+  /**
+   * Lets a tracing agent name each firing after the method. An interval's timer stays anonymous,
+   * because its firings are not the runs of the job.
+   */
+  private Runnable showingMethod() {
+    ScheduledMethodRunnable found =
+        method == null ? null : TaskInspection.method(task).orElse(null);
+    return found == null || ShownMethod.hasForeignAnnotation(found)
+        ? this
+        : new ShownMethod(found, task, this);
   }
 
   ScheduledFuture<?> cancellable(ScheduledFuture<?> scheduled) {

@@ -26,7 +26,6 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -107,19 +106,14 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
         .allMatch(each -> each.annotationType().getName().startsWith("org.springframework."))) {
       return task;
     }
-    return new ScheduledMethodRunnable(found.getTarget(), found.getMethod()) {
-      @Override
-      public void run() {
-        try (CallScope watched = CallScope.enter(unrecorded)) {
-          task.run();
-        }
-      }
-
-      @Override
-      public @Nullable String getQualifier() {
-        return task instanceof SchedulingAwareRunnable aware ? aware.getQualifier() : null;
-      }
-    };
+    return new ShownMethod(
+        found,
+        task,
+        () -> {
+          try (CallScope watched = CallScope.enter(unrecorded)) {
+            task.run();
+          }
+        });
   }
 
   LeaderOnlyMethod guard(JobMethod method) {
