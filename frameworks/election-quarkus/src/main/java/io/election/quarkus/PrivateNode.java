@@ -1,7 +1,9 @@
 package io.election.quarkus;
 
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.FenceRowChoice;
 import io.election.framework.internal.FenceRows;
+import io.election.framework.internal.RunFacts;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
@@ -28,22 +30,31 @@ final class PrivateNode {
 
   private PrivateNode() {}
 
-  static FenceRows fenceRows(Config config, LaunchMode mode) {
-    boolean hasKey = config.getOptionalValue(FenceRows.KEY, String.class).isPresent();
+  static RunFacts facts(Config config, LaunchMode mode) {
     if (mode == LaunchMode.NORMAL
         || KeyValues.otherEngine(config).isPresent()
-        || !(hasKey || replacesEngineOrCluster(config))) {
-      return FenceRows.SHARED;
+        || (mode == LaunchMode.TEST && joinsCluster(config))) {
+      return RunFacts.ORDINARY;
     }
-    if (mode == LaunchMode.DEVELOPMENT) {
-      return FenceRows.DEV;
-    }
-    boolean joinsCluster =
-        KeyValues.unchecked(config).nodeId().isPresent()
-            && config.getOptionalValue(KeyValues.REPLACED_ENGINE, String.class).isEmpty();
-    return joinsCluster || (!hasKey && hasDatabaseOfTest(config))
-        ? FenceRows.SHARED
-        : FenceRows.TEST;
+    return new RunFacts(
+        mode == LaunchMode.TEST ? RunFacts.Kind.LONE_TEST : RunFacts.Kind.LONE_DEV_MODE,
+        () -> replacesEngineOrCluster(config),
+        () -> hasDatabaseOfTest(config));
+  }
+
+  /** For tests: returns the rows that would keep a run with these keys away from production. */
+  static FenceRows fenceRows(Config config, LaunchMode mode) {
+    FenceRowChoice choice =
+        FenceRowChoice.of(
+            facts(config, mode),
+            () -> config.getOptionalValue(FenceRows.KEY, Boolean.class),
+            () -> false);
+    return choice == FenceRowChoice.SHARED_AT_RISK ? FenceRows.TEST : choice.rows();
+  }
+
+  private static boolean joinsCluster(Config config) {
+    return KeyValues.unchecked(config).nodeId().isPresent()
+        && config.getOptionalValue(KeyValues.REPLACED_ENGINE, String.class).isEmpty();
   }
 
   private static boolean replacesEngineOrCluster(Config config) {

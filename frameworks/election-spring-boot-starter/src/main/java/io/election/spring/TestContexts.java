@@ -1,6 +1,6 @@
 package io.election.spring;
 
-import io.election.framework.internal.FenceRows;
+import io.election.framework.internal.RunFacts;
 import java.io.IOException;
 import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -33,16 +33,17 @@ final class TestContexts {
     return isTest(environment) && !isSetByTest(environment, ENGINE);
   }
 
-  /** Recognizes a test that stays in process, but may have the database of production. */
-  static FenceRows fenceRows(ConfigurableEnvironment environment) {
-    String url = "spring.datasource.url";
-    boolean mayBeShared =
-        !isSetByTest(environment, url)
-            && environment.resolvePlaceholders("${" + url + ":}").matches("jdbc:(?!h2:mem:|tc:).*");
+  /** A test that stays in process replaces whichever engine production has. */
+  static RunFacts facts(ConfigurableEnvironment environment) {
     return staysInProcess(environment)
-            && (mayBeShared || environment.containsProperty(FenceRows.KEY))
-        ? FenceRows.TEST
-        : FenceRows.SHARED;
+        ? new RunFacts(RunFacts.Kind.LONE_TEST, () -> true, () -> hasOwnDatabase(environment))
+        : RunFacts.ORDINARY;
+  }
+
+  private static boolean hasOwnDatabase(ConfigurableEnvironment environment) {
+    String url = "spring.datasource.url";
+    return isSetByTest(environment, url)
+        || !environment.resolvePlaceholders("${" + url + ":}").matches("jdbc:(?!h2:mem:|tc:).*");
   }
 
   private static boolean isSetByTest(ConfigurableEnvironment environment, String key) {

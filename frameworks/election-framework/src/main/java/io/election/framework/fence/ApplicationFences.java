@@ -9,7 +9,9 @@ import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.internal.ApplicationBeans;
+import io.election.framework.internal.FenceRowChoice;
 import io.election.framework.internal.FenceRows;
+import io.election.framework.internal.RunFacts;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.CallDenial;
@@ -74,7 +76,7 @@ public final class ApplicationFences {
   private final RefusedHolders holders = new RefusedHolders(System::nanoTime);
   private volatile @Nullable OpenFences opened;
   private volatile boolean isTest;
-  private volatile Supplier<FenceRows> rows = () -> FenceRows.SHARED;
+  private volatile Supplier<RunFacts> run = () -> RunFacts.ORDINARY;
 
   /** Asks for the surroundings at the first fenced method. */
   public ApplicationFences(Supplier<Surroundings> surroundings, BooleanSupplier isMember) {
@@ -201,28 +203,24 @@ public final class ApplicationFences {
     return fences;
   }
 
-  /** X5: a test may read the shared rows, so it gets separate ones only on request. */
   private FenceRows chooseRows(Surroundings application) {
-    FenceRows kind = rows.get();
-    if (kind == FenceRows.SHARED) {
-      return FenceRows.SHARED;
-    } else if (application.settings().text(FenceRows.KEY).isPresent()) {
-      return application.settings().flag(FenceRows.KEY) ? kind : FenceRows.SHARED;
-    } else if (hasFakeElection(application.resources())) {
-      return FenceRows.SHARED;
-    } else if (kind == FenceRows.DEV) {
-      return kind;
+    Settings settings = application.settings();
+    FenceRowChoice choice =
+        FenceRowChoice.of(
+            run.get(),
+            () -> settings.text(FenceRows.KEY).map(written -> settings.flag(FenceRows.KEY)),
+            () -> hasFakeElection(application.resources()));
+    if (choice == FenceRowChoice.SHARED_AT_RISK) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "this test elects alone, so @Fenced can lock out production if that uses the same database; give the test a database of its own, or set "
+                  + FenceRows.KEY
+                  + " to true if they share one and to false if not");
     }
-    QueuedLogger.create()
-        .log(
-            Level.WARNING,
-            "this test elects alone, so @Fenced can lock out production if that uses the same database; give the test a database of its own, or set "
-                + FenceRows.KEY
-                + " to true if they share one and to false if not");
-    return FenceRows.SHARED;
+    return choice.rows();
   }
 
-  /** Such a test chooses its own tokens, and may expect them in the shared rows. */
   private static boolean hasFakeElection(ApplicationResources resources) {
     return resources instanceof ApplicationBeans beans
         && beans.all(TestKit.class).anyMatch(kit -> !(kit instanceof TestKit.Scheduler));
@@ -283,9 +281,9 @@ public final class ApplicationFences {
     isTest = true;
   }
 
-  /** Sets the choice of rows, which is made at the first fenced method. */
-  public void chooseRowsBy(Supplier<FenceRows> choice) {
-    rows = choice;
+  /** Sets the facts by which the rows are chosen at the first fenced method. */
+  public void chooseRowsBy(Supplier<RunFacts> facts) {
+    run = facts;
   }
 
   /** Returns the table, if a method is fenced. */

@@ -9,6 +9,6 @@ public enum FenceRows {
   /** Separate rows, since a test has replaced the configured engine. */
   TEST;
 
-  /** Overrules {@link #DEV} if it is false. {@link #TEST} applies only if it is true. */
+  /** Switches separate rows on or off; see {@link FenceRowChoice}. */
   public static final String KEY = "election.fence.separate-rows";
 }

@@ -17,7 +17,7 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
-import io.election.framework.internal.FenceRows;
+import io.election.framework.internal.RunFacts;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
@@ -67,13 +67,13 @@ public class ElectionBeans {
       @Any Instance<Election> elections,
       Instance<Elections> named,
       Instance<TestKit.Scheduler> fakeScheduler,
-      Instance<FenceRows> fenceRows) {
+      Instance<RunFacts> run) {
     this.application = new ApplicationElections(() -> description.get().otherWork(plainFirings));
     this.config = config;
     this.elections = elections;
     this.named = named;
     this.fakeScheduler = fakeScheduler;
-    application.fences().chooseRowsBy(() -> hasOwnElection() ? FenceRows.SHARED : fenceRows.get());
+    application.fences().chooseRowsBy(() -> hasOwnElection() ? RunFacts.ORDINARY : run.get());
     // An election works as soon as it is injected, so the start may wait for whenLeader().
     application.start();
   }
