@@ -39,6 +39,15 @@ public final class NodeAddresses {
     return toAsk(System.getenv().getOrDefault(ENVIRONMENT_VARIABLE, ""));
   }
 
+  /** Returns whether the user has named no node, so that the default members are asked. */
+  public boolean areDefault() {
+    return areDefault(System.getenv().getOrDefault(ENVIRONMENT_VARIABLE, ""));
+  }
+
+  boolean areDefault(String environment) {
+    return urls.isEmpty() && environment.isBlank();
+  }
+
   /**
    * The nodes to do something to, for a command that must not be meant for whoever is there.
    *

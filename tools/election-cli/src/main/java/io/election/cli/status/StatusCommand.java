@@ -33,6 +33,9 @@ import picocli.CommandLine.Spec;
     description = "Show who leads and what each node knows.",
     footer = {
       "",
+      "Without --url or ELECTION_URL, the table also has the other members on the",
+      "loopback interface. They affect neither --json nor the exit code.",
+      "",
       "With --json: one array with one object for each node asked. It is the",
       "node's own answer to GET /election with its \"url\" before it; a node that",
       "did not answer has \"url\" and \"error\" only. A Spring Boot replica has its",
@@ -72,7 +75,9 @@ public final class StatusCommand implements Callable<Integer> {
     } else if (survey.otherEngine().isPresent()) {
       new ReplicaTable(survey).render(Palette.ofStandardOutput()).forEach(out::println);
     } else {
-      new StatusTable(Palette.ofStandardOutput()).render(survey).forEach(out::println);
+      List<NodeReply> further =
+          addresses.areDefault() ? FurtherMembers.ask(survey, FurtherMembers.TIMEOUT) : List.of();
+      new StatusTable(Palette.ofStandardOutput()).render(survey, further).forEach(out::println);
     }
     out.flush();
     return named.map(ReplicaOverviews::verdict).orElseGet(() -> verdict(survey)).number();

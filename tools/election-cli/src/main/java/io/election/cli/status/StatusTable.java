@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A survey as lines for people: who leads, then a row for each node, the leader's on top. */
 final class StatusTable {
@@ -28,7 +29,9 @@ final class StatusTable {
     this.palette = palette;
   }
 
-  List<String> render(Survey survey) {
+  /** Renders the first survey together with the replies of {@link FurtherMembers}. */
+  List<String> render(Survey first, List<NodeReply> further) {
+    Survey survey = new Survey(Stream.concat(first.replies().stream(), further.stream()).toList());
     TextTable table =
         new TextTable(
             palette,
@@ -65,7 +68,7 @@ final class StatusTable {
                 + ((Unanswered) reply).reason());
       }
     }
-    List<String> lines = new ArrayList<>(List.of(headline(survey), ""));
+    List<String> lines = new ArrayList<>(List.of(headline(survey, further), ""));
     lines.addAll(table.flush());
     notes.forEach(note -> lines.add(palette.paint(Ink.RED, TerminalText.printable(note))));
     survey.replies().stream()
@@ -83,7 +86,7 @@ final class StatusTable {
   }
 
   /** A node's id as it says itself, or as the others list its address. */
-  private static Optional<Integer> idOf(NodeReply reply, Survey survey) {
+  static Optional<Integer> idOf(NodeReply reply, Survey survey) {
     if (reply instanceof Answered answered) {
       return Optional.of(answered.status().nodeId());
     }
@@ -100,7 +103,11 @@ final class StatusTable {
     return address.toLowerCase(Locale.ROOT).replaceFirst("^localhost:", "127.0.0.1:");
   }
 
-  private String headline(Survey survey) {
+  private String headline(Survey survey, List<NodeReply> further) {
+    // A further member had little time, so its silence does not contradict its followers.
+    List<NodeReply> silent = further.stream().filter(Unanswered.class::isInstance).toList();
+    Survey believed =
+        new Survey(survey.replies().stream().filter(reply -> !silent.contains(reply)).toList());
     if (survey.statuses().isEmpty()) {
       return palette.paint(
           Ink.RED,
@@ -116,17 +123,20 @@ final class StatusTable {
                     Locale.ROOT, "node %d leads in term %d", leader.nodeId(), leader.term()))
         .or(
             () ->
-                survey
+                believed
                     .followerOfOther()
                     .map(
                         follower ->
                             String.format(
                                 Locale.ROOT,
-                                "node %d leads in term %d, says node %d; %s was not asked",
+                                "node %d leads in term %d, says node %d; %s %s",
                                 follower.leaderId(),
                                 follower.term(),
                                 follower.nodeId(),
-                                follower.leaderAddress())))
+                                follower.leaderAddress(),
+                                survey.followerOfOther().isPresent()
+                                    ? "was not asked"
+                                    : "did not answer")))
         .map(text -> palette.paint(Ink.GREEN, TerminalText.printable(text)))
         .or(() -> Drain.headline(survey).map(text -> palette.paint(Ink.YELLOW, text)))
         .orElseGet(() -> palette.paint(Ink.RED, "nobody leads"));

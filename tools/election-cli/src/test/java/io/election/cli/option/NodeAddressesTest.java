@@ -42,6 +42,13 @@ class NodeAddressesTest {
   }
 
   @Test
+  void anyNamedNodeReplacesTheDefault() {
+    assertThat(parsed().areDefault(" ")).isTrue();
+    assertThat(parsed().areDefault("http://127.0.0.1:7101")).isFalse();
+    assertThat(parsed("--url", "http://127.0.0.1:7101").areDefault("")).isFalse();
+  }
+
+  @Test
   void aWrongEnvironmentIsNamed() {
     assertThatThrownBy(() -> toAsk("localhost:7101"))
         .isInstanceOf(ParameterException.class)
