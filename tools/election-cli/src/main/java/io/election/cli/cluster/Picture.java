@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the cluster: who leads, then a row for each node. Always as many rows for as many nodes.
+ * Draws the cluster: who leads, the dashboard's URL, then a row for each node. Always as many rows
+ * for as many nodes.
  */
 final class Picture {
 
@@ -35,7 +36,7 @@ final class Picture {
   List<String> rows(ClusterSnapshot now) {
     List<String> rows = new ArrayList<>();
     rows.add(" " + palette.paint(Ink.BOLD, "Election") + "   " + headline(now));
-    rows.add("");
+    rows.add(dashboard(now));
     rows.add(
         palette.paint(
             Ink.DIM,
@@ -44,6 +45,15 @@ final class Picture {
                 + "LEASE"));
     now.nodes().forEach(node -> rows.add(row(now, node)));
     return rows;
+  }
+
+  /** Every node serves the dashboard, so the link names one that runs. */
+  private String dashboard(ClusterSnapshot now) {
+    return now.nodes().stream()
+        .filter(node -> node.state() == State.RUNNING)
+        .findFirst()
+        .map(node -> palette.paint(Ink.DIM, " Dashboard  ") + "http://" + node.address() + "/")
+        .orElse("");
   }
 
   private String headline(ClusterSnapshot now) {

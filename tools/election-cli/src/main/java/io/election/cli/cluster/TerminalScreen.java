@@ -10,10 +10,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * A picture of the cluster that is redrawn in place, a prompt below it, and below that what has
- * happened, the latest first.
+ * A picture of the cluster that is redrawn in place, a prompt below it, and below that the last ten
+ * events in full, the latest first.
  *
  * <p>It never asks for the terminal's size, so any size will do and may change at any time: what
  * happened is wrapped to the 80 columns that every terminal has, and rows are drawn from the bottom
@@ -23,8 +25,12 @@ import java.util.List;
  */
 final class TerminalScreen implements Display {
 
-  private static final int EVENT_ROWS = 10;
+  private static final int EVENTS = 10;
   private static final int COLUMNS = 80;
+
+  /** The last blank that does not stand between a number and its unit. */
+  private static final Pattern LAST_BREAK =
+      Pattern.compile("(?s).+(?!(?<=\\d) (?:ms|s|min)\\b)( )");
 
   private static final String ESCAPE = "\u001b";
   private static final String ALTERNATE_SCREEN_WITHOUT_WRAP = ESCAPE + "[?1049h" + ESCAPE + "[?7l";
@@ -40,6 +46,7 @@ final class TerminalScreen implements Display {
   private final Picture picture;
   private final Deque<Happened> latestEvents = new ArrayDeque<>();
   private List<String> explanation = List.of();
+  private int rowsBelow;
   private boolean promptIsDue = true;
   private boolean closed;
 
@@ -65,8 +72,8 @@ final class TerminalScreen implements Display {
     List<String> rows = new ArrayList<>();
     String rest = text;
     while (rest.length() > columns) {
-      int blank = rest.lastIndexOf(' ', columns);
-      int end = blank > 0 ? blank : columns;
+      Matcher blank = LAST_BREAK.matcher(rest).region(0, columns + 1).useTransparentBounds(true);
+      int end = blank.lookingAt() ? blank.start(1) : columns;
       rows.add(rest.substring(0, end));
       rest = rest.substring(end).stripLeading();
     }
@@ -91,7 +98,7 @@ final class TerminalScreen implements Display {
   public synchronized void tell(ClusterEvent event) {
     Happened happened = new Happened(TimeText.ofDay(clock), event);
     latestEvents.addFirst(happened);
-    if (latestEvents.size() > EVENT_ROWS) {
+    if (latestEvents.size() > EVENTS) {
       latestEvents.removeLast();
     }
     if (closed) {
@@ -129,10 +136,11 @@ final class TerminalScreen implements Display {
     for (Happened happened : latestEvents) {
       happened.rows(palette, COLUMNS - 2).forEach(row -> below.add("  " + row));
     }
-    while (below.size() <= EVENT_ROWS) {
+    int rowsToClear = rowsBelow;
+    rowsBelow = below.size();
+    while (below.size() < rowsToClear) {
       below.add("");
     }
-    below.subList(EVENT_ROWS + 1, below.size()).clear();
     int promptRow = above.size() + 1;
     String rows = drawn(promptRow + 1, below) + drawn(1, above);
     if (promptIsDue) {

@@ -123,6 +123,42 @@ class DisplayTest {
   }
 
   @Test
+  void longAdviceIsShownInFullAndClearedWhenItMakesRoom() {
+    TerminalScreen screen = screen();
+    screen.tell(ClusterEvent.bad("cause ".repeat(120) + "remedy"));
+    screen.tell(ClusterEvent.plain("a later event"));
+    screen.show(Looks.atRest(3).take());
+    String withAdvice = taken();
+    assertThat(withAdvice).contains("remedy");
+
+    for (int i = 0; i < 10; i++) {
+      screen.tell(ClusterEvent.plain("event"));
+    }
+    screen.show(Looks.atRest(3).take());
+
+    assertThat(rowsDrawn(taken())).contains(rowsDrawn(withAdvice).get(0));
+  }
+
+  @Test
+  void aNumberKeepsItsUnitInItsRow() {
+    for (int length = 50; length < 70; length++) {
+      TerminalScreen screen = screen();
+      screen.tell(ClusterEvent.good("x".repeat(length) + " 752 ms after node 3 was killed"));
+      screen.show(Looks.atRest(3).take());
+
+      assertThat(taken()).contains("752 ms");
+    }
+  }
+
+  @Test
+  void theDashboardIsThatOfANodeThatRuns() {
+    Looks looks = Looks.atRest(3).becomes(1, State.KILLED);
+
+    assertThat(new Picture(new Palette(false)).rows(looks.take()))
+        .contains(" Dashboard  http://127.0.0.1:7102/");
+  }
+
+  @Test
   void helpStaysUntilTheNextLineIsTaken() {
     TerminalScreen screen = screen();
     screen.explain(ConsoleCommand.HELP);
