@@ -453,7 +453,9 @@ class MembersCommandTest {
     Ran ran = Ran.election("members", "list", "--url", node.url());
 
     assertThat(ran.exitCode()).isEqualTo(4);
-    assertThat(ran.err()).hasLineCount(1).contains("nobody leads");
+    assertThat(ran.err())
+        .hasLineCount(1)
+        .contains("nobody leads", "docs/howto/change-the-members.md if a majority");
   }
 
   @ParameterizedTest
