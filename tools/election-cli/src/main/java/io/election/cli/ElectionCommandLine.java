@@ -24,6 +24,7 @@ import io.election.cli.watch.WatchCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -74,6 +75,11 @@ public final class ElectionCommandLine implements Runnable {
   /** A setting in the wrong place is quoted in the error, but its value must not be. */
   private static final Pattern SECRET_SETTING =
       Pattern.compile("([^=]*(?:election\\.(?:store|transport)\\.[^=]+|password|secret)=).+");
+
+  /** An attempt to give a node its id, such as {@code node.id=2} or {@code --node-id 2}. */
+  private static final Pattern NODE_ID =
+      Pattern.compile(
+          "(?i)(?:^| )(?:(?:-D|-{0,2})node[-._]?id|--id|--node)(?:[= ](?<id>\\d{1,9}))?(?:$|[= ])");
 
   @Spec private CommandSpec spec;
 
@@ -188,7 +194,13 @@ public final class ElectionCommandLine implements Runnable {
         message = message.replace(secret.group(), secret.group(1) + "...");
       }
     }
-    printError(command, message + suggestion(exception) + "; " + wayOut(command));
+    Matcher nodeId = NODE_ID.matcher(String.join(" ", arguments));
+    if (command.getParent() == null && nodeId.find()) {
+      String id = Objects.requireNonNullElse(nodeId.group("id"), "ID");
+      printError(command, message + "; to start a node, write -Dnode.id=" + id);
+    } else {
+      printError(command, message + suggestion(exception) + "; " + wayOut(command));
+    }
     return ExitCode.USAGE.number();
   }
 

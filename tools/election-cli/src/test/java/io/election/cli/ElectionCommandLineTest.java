@@ -18,6 +18,20 @@ class ElectionCommandLineTest {
     assertThat(ran.out().strip()).matches("election \\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"node.id=2", "--node-id 2", "--node-id=2", "--node.id 2", "-Dnode.id 2"})
+  void aNodeIdInAnotherFormGetsTheRightOne(String arguments) {
+    Ran ran = Ran.election(arguments.split(" ", -1));
+
+    assertThat(ran.exitCode()).isEqualTo(2);
+    assertThat(ran.err()).hasLineCount(1).endsWith("; to start a node, write -Dnode.id=2\n");
+  }
+
+  @Test
+  void aNodeIdAfterACommandGetsTheHelpOfThatCommand() {
+    assertThat(Ran.election("status", "--node-id", "2").err()).endsWith("election help status\n");
+  }
+
   @Test
   void onlyTheTypedCommandIsBuilt() {
     assertThat(
