@@ -61,7 +61,7 @@ final class DashboardPage {
             return `${dataset.id} ${kind} ${cells[3].textContent}`;
           });
           const words = ['#headline', '#summary', '#caption', '#history p'].map(text);
-          const moment = [...words.slice(0, 3), members.join(', '), words[3]].join(' | ');
+          const moment = [...words.slice(0, 3), members.join(', '), words[3]].join(' | ').replaceAll('\\xa0', ' ');
           if (moment !== told.at(-1)) {
             told.push(moment);
           }
@@ -202,12 +202,12 @@ final class DashboardPage {
     return value == null ? "" : value;
   }
 
-  /** Text in the document, also where it has been scrolled out of sight. */
+  /** Text in the document, also where it has been scrolled out of sight. All spaces are plain. */
   String text(String selector) {
     Object text =
         browser.executeScript(
             "return document.querySelector(arguments[0])?.innerText ?? ''", selector);
-    return String.valueOf(text);
+    return String.valueOf(text).replace('\u00a0', ' ');
   }
 
   // What is done with it.

@@ -61,6 +61,25 @@ class ScriptedClusterIT extends ScriptedDashboard {
   }
 
   @Test
+  void keepsANumberAndItsUnitInOneLine() {
+    open();
+
+    assertThat(browser.findElement(By.id("history")).getDomProperty("textContent"))
+        .contains("7\u00a0ms", "1.0\u00a0s");
+  }
+
+  @Test
+  void showsADashForAMemberThatDiedBeforeThePageOpened() {
+    cluster.kill(5);
+    page.open(cluster.url(1));
+
+    page.await(
+        "a silent member",
+        () -> page.text("#rows [data-id='5'][data-kind='silent'] td:last-child"),
+        "–"::equals);
+  }
+
+  @Test
   void tellsTheEndOfItsOwnLeadershipOnce() {
     cluster.handOver(3, 1, THEN.plusSeconds(6_000));
     cluster.loseLeader(1, 640, THEN.plusSeconds(6_100));

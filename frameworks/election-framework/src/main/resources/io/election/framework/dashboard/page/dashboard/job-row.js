@@ -87,7 +87,7 @@ function fill(cell, text, detail) {
 
 function relative(instant, now) {
   const ms = Date.parse(instant) - now;
-  const span = Math.abs(ms) < 10_000 ? `${Math.ceil(Math.abs(ms) / 1000)} s` : duration(Math.abs(ms));
+  const span = Math.abs(ms) < 10_000 ? `${Math.ceil(Math.abs(ms) / 1000)}\u00a0s` : duration(Math.abs(ms));
   return ms > 0 ? `in ${span}` : `${span} ago`;
 }
 

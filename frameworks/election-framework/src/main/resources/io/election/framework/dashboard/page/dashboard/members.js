@@ -46,13 +46,14 @@ function lease({ leads, sight, leaseMs }) {
   if (!leads || sight !== 'direct') {
     return '–';
   }
-  return leaseMs < 100 ? '< 0.1 s' : `${(leaseMs / 1000).toFixed(1)} s`;
+  return leaseMs < 100 ? '<\u00a00.1\u00a0s' : `${(leaseMs / 1000).toFixed(1)}\u00a0s`;
 }
 
 /** When this page last heard the member, or which other node hears it. */
 function lastHeard(member, now) {
   if (member.sight === 'silent') {
-    return member.silentForMs === null ? 'never' : `${duration(Math.max(JUST_NOW_MS, member.silentForMs))} ago`;
+    // The member may have answered others until just before this page asked it.
+    return member.silentForMs === null ? '–' : `${duration(Math.max(JUST_NOW_MS, member.silentForMs))} ago`;
   }
   if (member.sight === 'direct') {
     return 'just now';

@@ -15,19 +15,19 @@ export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1) +
 /** The verb's form for so many subjects: `verb(1, 'answers', 'answer')`. */
 export const verb = (count, one, many) => (count === 1 ? one : many);
 
-/** "412 ms", "1.3 s", "34 s", "5 min", "7 h", "3 d". */
+/** "412 ms", "1.3 s", "34 s", "5 min", "7 h", "3 d". A no-break space keeps the unit with its number. */
 export function duration(ms) {
   if (ms < 1000) {
-    return `${Math.max(0, Math.round(ms))} ms`;
+    return `${Math.max(0, Math.round(ms))}\u00a0ms`;
   }
   if (ms < 60_000) {
-    return `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
+    return `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)}\u00a0s`;
   }
   const hours = ms / 3_600_000;
   if (hours < 2) {
-    return `${Math.round(ms / 60_000)} min`;
+    return `${Math.round(ms / 60_000)}\u00a0min`;
   }
-  return hours < 48 ? `${Math.round(hours)} h` : `${Math.round(hours / 24)} d`;
+  return hours < 48 ? `${Math.round(hours)}\u00a0h` : `${Math.round(hours / 24)}\u00a0d`;
 }
 
 const UNSEEN = /^["\x20]|\x20$|(?!\x20)[\p{Cc}\p{Cf}\p{Cs}\p{Z}\u2800\p{Default_Ignorable_Code_Point}]/u;
