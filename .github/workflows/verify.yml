@@ -10,6 +10,10 @@ permissions:
 
 jobs:
   verify:
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
@@ -19,7 +23,55 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: ${{ matrix.java }}
           cache: maven
       # GitHub sets CI=true, which would select the full tier. That needs root and other programs.
       - run: env -u CI mvn -B -ntp verify -Pmedium-tests
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-java-${{ matrix.java }}
+          path: "**/target/*-reports/"
+
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      # With CI=true, the compiler runs NullAway. The runner has ShellCheck and Node.js.
+      - run: mvn -B -ntp -Plint test-compile
+      - run: .ci/lint/run
+
+  databases:
+    runs-on: ubuntu-24.04
+    # The tests start their own servers. Debian's packages are those that .ci/run tests.
+    container: debian:12
+    timeout-minutes: 30
+    steps:
+      - run: |
+          apt-get update -qq
+          DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+            ca-certificates git procps openjdk-17-jdk-headless maven postgresql mariadb-server-core mariadb-client-core
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: >-
+          env -u CI mvn -B -ntp test -pl backends/engine-jdbc -am
+          -Dtest='PostgreSql*Test,MariaDb*Test' -Dsurefire.failIfNoSpecifiedTests=false
+      - name: Fail unless both databases were tested
+        run: |
+          cd backends/engine-jdbc/target/surefire-reports
+          ls TEST-*.PostgreSql*.xml TEST-*.MariaDb*.xml
+          if grep -l '<skipped' TEST-*.xml; then exit 1; fi
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-databases
+          path: "**/target/*-reports/"
