@@ -30,6 +30,12 @@ interface Etcd extends AutoCloseable {
   /** The version of the member that answered last; empty until one has told it. Never blocks. */
   Optional<EtcdVersion> version();
 
+  /**
+   * Whether etcd may know this client as a user: it has a login, or has shown a certificate. Never
+   * blocks.
+   */
+  boolean hasUser();
+
   @Override
   void close();
 

@@ -51,6 +51,7 @@ final class EtcdConnection implements Etcd {
   private volatile boolean isQuick;
 
   private volatile @Nullable EtcdVersion version;
+  private volatile boolean hasShownCertificate;
 
   // Guarded by this.
   private final Map<Integer, EtcdMember> members = new HashMap<>();
@@ -168,6 +169,9 @@ final class EtcdConnection implements Etcd {
         failure = failureOf(failed).after(failure);
         drop(member);
         return false;
+      }
+      if (member.hasShownCertificate()) {
+        hasShownCertificate = true;
       }
       Map<Integer, Future<? extends Message>> sent = new LinkedHashMap<>();
       for (int index = 0; index < replies.length; index++) {
@@ -296,6 +300,11 @@ final class EtcdConnection implements Etcd {
   @Override
   public Optional<EtcdVersion> version() {
     return Optional.ofNullable(version);
+  }
+
+  @Override
+  public boolean hasUser() {
+    return cluster.user() != null || hasShownCertificate;
   }
 
   @Override

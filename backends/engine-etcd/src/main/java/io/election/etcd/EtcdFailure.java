@@ -79,7 +79,12 @@ record EtcdFailure(Status status, Throwable thrown) {
       }
     }
     if (isSilence()) {
-      return STRANGER.equals(status.getDescription()) ? STRANGER : NO_ANSWER;
+      String reason = String.valueOf(status.getDescription());
+      if (reason.startsWith("etcdserver: ")) {
+        // A member gives this reason itself, as a learner does. Those of gRPC name an address.
+        return NO_ANSWER + ": " + reason;
+      }
+      return reason.equals(STRANGER) ? STRANGER : NO_ANSWER;
     }
     if (String.valueOf(status.getDescription()).contains("database space exceeded")) {
       return "etcd refuses: "

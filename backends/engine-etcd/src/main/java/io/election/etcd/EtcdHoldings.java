@@ -6,16 +6,16 @@ import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Renewal;
 import io.election.api.log.QueuedLogger;
+import io.election.api.named.ElectionName;
 import io.election.client.lease.internal.Reservations;
 import io.election.etcd.EtcdBatches.Seen;
 import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import io.etcd.jetcd.api.RequestOp;
+import io.grpc.Status;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -27,29 +27,34 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews the keys that a process holds. They share one lease of etcd, so that one request keeps
- * them all alive.
+ * Renews the keys that a process holds. They {@linkplain EtcdPacking share leases} of etcd, so that
+ * few requests keep them all alive.
  *
  * <p>A shared lease also keeps stray keys alive: those of a failed release, of a grant that the
  * client has given up, and of an acquisition whose answer was lost. So each renewal lists the keys
- * on the lease. If one is stray, the others move to a new lease, and the old one expires with it.
+ * on the lease. If one is stray, the others move to another lease, and the old one expires with it.
  */
 final class EtcdHoldings {
 
   private static final Logger LOG = QueuedLogger.create();
   private static final int MOST_TRIES = 3;
+  private static final String NOT_RENEWED =
+      "etcd has not renewed a lease for the whole ttl; the likely cause is its gRPC proxy, which"
+          + " renews nothing if etcd requires a login, so connect to the members of etcd directly";
 
   private final Etcd etcd;
   private final EtcdBatches batches;
+  private final EtcdPacking packing;
   private final Reservations reservations;
+  private final LongSupplier clock;
   private final Map<Grant, Placement> placements = new ConcurrentHashMap<>();
 
   /** Names whose keys are about to be deleted, and are no reason to move all others. */
@@ -58,49 +63,87 @@ final class EtcdHoldings {
   /** Until two keys have shared a lease, no lease needs to be listed. */
   private volatile boolean hasShared;
 
+  /** Of the latest renewal; null if it has kept all keys alive that it found. */
+  private volatile @Nullable Trouble trouble;
+
+  private record Trouble(String text, long atNanos, Duration memory) {}
+
   /**
    * The leases on which the life of a key depends.
    *
    * @param revision in which the key was last written
    * @param leases its own, and the targets of unanswered moves: etcd may apply one of those until
    *     the key is written again
+   * @param replacement the lease that was granted in place of a denied one since the key was last
+   *     renewed, or {@link EtcdKeys#NO_LEASE}
    */
-  private record Placement(long revision, Set<Long> leases) {
+  private record Placement(long revision, Set<Long> leases, long replacement) {
+
+    Placement(long revision, Set<Long> leases) {
+      this(revision, leases, EtcdKeys.NO_LEASE);
+    }
+
+    Placement at(long newRevision, Set<Long> newLeases) {
+      return new Placement(newRevision, newLeases, replacement);
+    }
 
     Placement or(long lease) {
       Set<Long> more = new HashSet<>(leases);
       more.add(lease);
-      return new Placement(revision, more);
+      return at(revision, more);
+    }
+
+    Placement withReplacement(long lease) {
+      return new Placement(revision, leases, lease);
     }
   }
 
+  /** A grant, and its key as the renewal has read it. */
+  private record Held(Grant grant, KeyValue key) {}
+
   /** The findings of one renewal about leases. */
   private static final class Findings {
-    final Set<Long> alive = new HashSet<>();
+    /** The seconds that each living lease lasts, as its keep-alive has answered. */
+    final Map<Long, Long> seconds = new HashMap<>();
+
     final Set<Long> expired = new HashSet<>();
+    final Map<Long, LeaseException> failures = new HashMap<>();
     final Set<Long> withStrayKeys = new HashSet<>();
 
     /** The Raft terms of all answers. */
     final Set<Long> terms = new HashSet<>();
 
-    @Nullable LeaseException failure;
+    /** G19: a proxy that has renewed nothing answers with the time that is left. */
+    boolean lasts(long lease, Duration ttl) {
+      return seconds.getOrDefault(lease, 0L) >= EtcdPacking.seconds(ttl);
+    }
+
+    /** Why a lease does not last for the ttl; null if it does, has expired or was not asked for. */
+    @Nullable LeaseException failure(long lease, Duration ttl) {
+      return seconds.containsKey(lease) && !lasts(lease, ttl)
+          ? new LeaseException(NOT_RENEWED, null)
+          : failures.get(lease);
+    }
+
+    boolean isDenied(long lease) {
+      return EtcdFailure.has(failures.get(lease), Status.Code.PERMISSION_DENIED);
+    }
   }
 
-  EtcdHoldings(Etcd etcd, EtcdBatches batches, Reservations reservations) {
+  EtcdHoldings(
+      Etcd etcd,
+      EtcdBatches batches,
+      EtcdPacking packing,
+      Reservations reservations,
+      LongSupplier clock) {
     this.etcd = etcd;
     this.batches = batches;
+    this.packing = packing;
     this.reservations = reservations;
+    this.clock = clock;
   }
 
-  /** Makes a lease. etcd counts in whole seconds, and has a minimum of its own. */
-  long newLease(Duration ttl) throws LeaseException {
-    long seconds = ttl.plusSeconds(1).minusNanos(1).toSeconds();
-    return etcd.ask(
-            LeaseGrantRequest.newBuilder().setTTL(seconds).build(), LeaseGrantResponse.class)
-        .getID();
-  }
-
-  /** Notes that keys of these names are about to be made on one lease. */
+  /** Notes that keys of these names are about to be made, and may share a lease. */
   void taking(Set<String> names) {
     if (names.size() > 1) {
       hasShared = true;
@@ -122,15 +165,20 @@ final class EtcdHoldings {
       Map<String, RequestOp> steps = new LinkedHashMap<>();
       Duration longest =
           names.stream().map(this::reserved).max(Duration::compareTo).orElse(Duration.ZERO);
-      long lease = longest.isZero() ? EtcdKeys.NO_LEASE : newLease(longest);
+      List<String> kept =
+          longest.isZero()
+              ? List.of()
+              : names.stream().filter(name -> !reserved(name).isZero()).toList();
+      Map<String, Long> leases = packing.newLeases(kept, longest).all();
       for (Grant grant : grants) {
         Seen seen = found.byName().get(grant.name());
         KeyValue key = keyOf(grant, seen);
         if (seen != null && key != null) {
           EtcdKeys keys = EtcdKeys.of(grant.name());
+          Long lease = leases.get(grant.name());
           steps.put(
               grant.name(),
-              longest.isZero() || reserved(grant.name()).isZero()
+              lease == null
                   ? keys.free(key.getCreateRevision())
                   : keys.freeAndReserve(key.getCreateRevision(), seen.wanted(), lease));
         }
@@ -219,13 +267,13 @@ final class EtcdHoldings {
       Etcd.Reply reply = replies.get(index);
       if (reply.answer() instanceof LeaseKeepAliveResponse kept) {
         if (kept.getTTL() > 0) {
-          findings.alive.add(lease);
+          findings.seconds.put(lease, kept.getTTL());
           findings.terms.add(kept.getHeader().getRaftTerm());
         } else {
           findings.expired.add(lease);
         }
       } else if (index < leases.size()) {
-        findings.failure = reply.failure();
+        findings.failures.put(lease, Objects.requireNonNull(reply.failure()));
       } else if (hasStrayKey(reply, expected)) {
         findings.withStrayKeys.add(lease);
       }
@@ -253,8 +301,11 @@ final class EtcdHoldings {
   private Map<Grant, Renewal> conclude(
       Collection<Grant> grants, Map<String, Seen> found, Findings findings) throws LeaseException {
     Map<Grant, Renewal> renewals = new LinkedHashMap<>();
-    Map<Duration, Map<Grant, KeyValue>> renewedByTtl = new HashMap<>();
+    List<Held> renewed = new ArrayList<>();
+    List<Held> denied = new ArrayList<>();
     Set<Long> preferences = new TreeSet<>();
+    LeaseException failure = null;
+    Trouble first = null;
     for (Grant grant : grants) {
       Seen seen = found.get(grant.name());
       if (seen == null) {
@@ -264,8 +315,13 @@ final class EtcdHoldings {
       if (key == null) {
         placements.remove(grant);
         renewals.put(grant, Renewal.LOST);
-      } else if (isKeptAlive(grant, key, findings)) {
-        renewedByTtl.computeIfAbsent(grant.ttl(), ttl -> new LinkedHashMap<>()).put(grant, key);
+        continue;
+      }
+      Set<Long> leases = locate(grant, key, findings);
+      if (!leases.isEmpty() && leases.stream().allMatch(one -> findings.lasts(one, grant.ttl()))) {
+        placements.computeIfPresent(
+            grant, (same, before) -> before.withReplacement(EtcdKeys.NO_LEASE));
+        renewed.add(new Held(grant, key));
         KeyValue wanted = seen.wanted();
         if (wanted == null || EtcdKeys.names(wanted, grant.owner())) {
           renewals.put(grant, Renewal.RENEWED);
@@ -273,26 +329,40 @@ final class EtcdHoldings {
           renewals.put(grant, Renewal.WANTED_ELSEWHERE);
           preferences.add(wanted.getLease());
         }
+      } else if (leases.stream().anyMatch(findings::isDenied)) {
+        denied.add(new Held(grant, key));
+      }
+      for (long lease : leases) {
+        LeaseException cause = failure == null ? findings.failure(lease, grant.ttl()) : null;
+        if (cause != null) {
+          failure = cause;
+          String text = "election " + ElectionName.shown(grant.name()) + ": " + cause.getMessage();
+          first = new Trouble(text, clock.getAsLong(), grant.ttl());
+        }
       }
     }
-    if (renewals.isEmpty() && findings.failure != null) {
-      throw findings.failure;
-    }
+    trouble = first;
     try {
+      for (Map.Entry<Duration, Map<String, Held>> same : byTtl(denied).entrySet()) {
+        replace(same.getValue(), same.getKey());
+      }
       // A preference lasts one ttl, and the holder may drain for longer.
       preferences.remove(EtcdKeys.NO_LEASE);
       etcd.ask(preferences.stream().map(EtcdHoldings::keepAliveRequest).toList());
-      for (Map.Entry<Duration, Map<Grant, KeyValue>> renewed : renewedByTtl.entrySet()) {
-        gather(renewed.getValue(), renewed.getKey(), findings);
+      for (Map.Entry<Duration, Map<String, Held>> same : byTtl(renewed).entrySet()) {
+        gather(same.getValue(), same.getKey(), findings);
       }
-    } catch (LeaseException failure) {
-      LOG.log(Level.DEBUG, "names are renewed, and the next renewal tidies up etcd", failure);
+    } catch (LeaseException untidy) {
+      LOG.log(Level.DEBUG, "the next renewal tidies up etcd", untidy);
+    }
+    if (renewals.isEmpty() && failure != null) {
+      throw failure;
     }
     return renewals;
   }
 
-  /** Notes where the key is, and tells whether it lasts for a ttl wherever it may go. */
-  private boolean isKeptAlive(Grant grant, KeyValue key, Findings findings) {
+  /** Notes where the key is, and returns all leases where it may be; none if it was released. */
+  private Set<Long> locate(Grant grant, KeyValue key, Findings findings) {
     Placement placement =
         placements.computeIfPresent(
             grant,
@@ -303,44 +373,88 @@ final class EtcdHoldings {
                 leases.removeAll(findings.expired);
               }
               leases.add(key.getLease());
-              return new Placement(key.getModRevision(), leases);
+              return before.at(key.getModRevision(), leases);
             });
-    return placement != null && findings.alive.containsAll(placement.leases());
+    return placement == null ? Set.of() : placement.leases();
   }
 
-  /** Moves renewed keys to the lease that has most of them and no stray key, or to a new one. */
-  private void gather(Map<Grant, KeyValue> keys, Duration ttl, Findings findings)
+  private static Map<Duration, Map<String, Held>> byTtl(List<Held> keys) {
+    Map<Duration, Map<String, Held>> groups = new HashMap<>();
+    for (Held held : keys) {
+      groups
+          .computeIfAbsent(held.grant().ttl(), ttl -> new LinkedHashMap<>())
+          .put(held.grant().name(), held);
+    }
+    return groups;
+  }
+
+  /** Moves renewed keys to as few leases as they need, and away from stray keys. */
+  private void gather(Map<String, Held> keys, Duration ttl, Findings findings)
       throws LeaseException {
-    Map<Long, Long> counts =
-        keys.values().stream()
-            .map(KeyValue::getLease)
-            .filter(lease -> !findings.withStrayKeys.contains(lease))
-            .collect(Collectors.groupingBy(lease -> lease, TreeMap::new, Collectors.counting()));
-    long common =
-        counts.isEmpty()
-            ? newLease(ttl)
-            : counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow().getKey();
-    Map<String, RequestOp> moves = new LinkedHashMap<>();
-    Map<String, Grant> moving = new HashMap<>();
+    Map<String, Long> present = new LinkedHashMap<>();
+    keys.forEach((name, held) -> present.put(name, held.key().getLease()));
+    move(keys, packing.gather(present, findings.withStrayKeys, ttl));
+  }
+
+  /**
+   * G21: etcd denies the keep-alive of a lease if the user may not write one of its keys, so the
+   * others move. The old lease is left to expire, because the holder of that key still counts on
+   * it.
+   *
+   * <p>A key gets one replacement until it is renewed again. That lease is younger than the key's
+   * last renewal, so a repeated move to it shortens nothing.
+   */
+  private void replace(Map<String, Held> keys, Duration ttl) throws LeaseException {
+    Map<String, Long> targets = new LinkedHashMap<>();
+    List<String> without = new ArrayList<>();
     keys.forEach(
-        (grant, key) -> {
-          if (key.getLease() != common) {
-            hasShared = true;
-            placements.computeIfPresent(grant, (same, before) -> before.or(common));
-            moves.put(grant.name(), EtcdKeys.of(grant.name()).move(key, common));
-            moving.put(grant.name(), grant);
+        (name, held) -> {
+          Placement placement = placements.get(held.grant());
+          if (placement != null && placement.replacement() == EtcdKeys.NO_LEASE) {
+            without.add(name);
+          } else if (placement != null && placement.replacement() != held.key().getLease()) {
+            targets.put(name, placement.replacement());
           }
         });
-    batches
-        .change(moves)
-        .byName()
+    packing
+        .newLeases(without, ttl)
+        .some()
         .forEach(
-            (name, revision) -> {
-              if (revision > 0) {
-                placements.replace(
-                    Objects.requireNonNull(moving.get(name)),
-                    new Placement(revision, Set.of(common)));
-              }
+            (name, lease) -> {
+              placements.computeIfPresent(
+                  Objects.requireNonNull(keys.get(name)).grant(),
+                  (same, before) -> before.withReplacement(lease));
+              targets.put(name, lease);
             });
+    move(keys, targets);
+  }
+
+  /** Notes each target before its move is sent, since etcd may apply a move without an answer. */
+  private void move(Map<String, Held> keys, Map<String, Long> targets) throws LeaseException {
+    Map<String, RequestOp> moves = new LinkedHashMap<>();
+    targets.forEach(
+        (name, lease) -> {
+          Held held = Objects.requireNonNull(keys.get(name));
+          hasShared = true;
+          placements.computeIfPresent(held.grant(), (same, before) -> before.or(lease));
+          moves.put(name, EtcdKeys.of(name).move(held.key(), lease));
+        });
+    Map<String, Long> revisions = batches.change(moves).byName();
+    targets.forEach(
+        (name, lease) -> {
+          long revision = revisions.getOrDefault(name, 0L);
+          if (revision > 0) {
+            placements.computeIfPresent(
+                Objects.requireNonNull(keys.get(name)).grant(),
+                (same, before) -> before.at(revision, Set.of(lease)));
+          }
+        });
+  }
+
+  /** Why the latest renewal has failed for some names, unless that was more than a ttl ago. */
+  Optional<String> trouble() {
+    return Optional.ofNullable(trouble)
+        .filter(last -> clock.getAsLong() - last.atNanos() <= last.memory().toNanos())
+        .map(Trouble::text);
   }
 }

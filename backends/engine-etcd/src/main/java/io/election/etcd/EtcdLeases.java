@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * token is the revision in which the key was made, plus the floor for tokens at that time. {@link
  * EtcdElections} opens a client on this backend.
  *
- * <p>Names that are won together get a lease of their own, and join the others of the process when
+ * <p>Names that are won together get leases of their own, and join the others of the process when
  * they are renewed. So if nobody hears that they were won, nobody renews them, and they come free.
  */
 public final class EtcdLeases implements LeaseBackend, LeaderMarks {
@@ -48,6 +48,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
   private final Etcd etcd;
   private final Duration ttl;
   private final EtcdBatches batches;
+  private final EtcdPacking packing;
   private final EtcdHoldings holdings;
   private final EtcdRestores restores;
   private final OrderedReleases releases = new OrderedReleases();
@@ -89,7 +90,8 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
     // A client asks for each name that it wants at least once in a ttl.
     this.batches = new EtcdBatches(etcd, clock, ttl.multipliedBy(2));
     this.reservations = new Reservations(clock);
-    this.holdings = new EtcdHoldings(etcd, batches, reservations);
+    this.packing = new EtcdPacking(etcd);
+    this.holdings = new EtcdHoldings(etcd, batches, packing, reservations, clock);
     this.marks = new EtcdMarks(etcd, clock);
     this.compaction = new CompactionCheck(etcd);
     this.jobs =
@@ -165,12 +167,14 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
     long highest = restores.highestToken();
     EtcdFloor floor = storedFloor();
     holdings.inheritReservations(free);
-    long lease = holdings.newLease(ttl);
+    Map<String, Long> leases = packing.newLeases(free.keySet(), ttl).some();
     Map<String, RequestOp> steps = new LinkedHashMap<>();
-    free.forEach(
-        (name, seen) ->
-            steps.put(name, EtcdKeys.of(name).take(owner, floor, seen.wanted(), lease)));
-    holdings.taking(free.keySet());
+    leases.forEach(
+        (name, lease) -> {
+          KeyValue wanted = Objects.requireNonNull(free.get(name)).wanted();
+          steps.put(name, EtcdKeys.of(name).take(owner, floor, wanted, lease));
+        });
+    holdings.taking(steps.keySet());
     EtcdBatches.Results<Long> revisions = batches.change(steps);
     List<Grant> grants = new ArrayList<>();
     (areAll ? revisions.some() : revisions.byName())
@@ -178,7 +182,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
             (name, revision) -> {
               if (revision > 0) {
                 Grant grant = new Grant(name, owner, ttl, floor.value() + revision);
-                holdings.taken(grant, revision, lease);
+                holdings.taken(grant, revision, Objects.requireNonNull(leases.get(name)));
                 marks.taken(grant, revision);
                 compaction.taken(revision);
                 heldByOthers.remove(name);
@@ -317,7 +321,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
     boolean leadsAlready =
         seen.wanted() == null && leader != null && EtcdKeys.leader(leader).id().equals(candidate);
     if (!leadsAlready) {
-      transact(EtcdKeys.of(name).want(candidate, holdings.newLease(ttl)));
+      transact(EtcdKeys.of(name).want(candidate, packing.newLease(ttl)));
     }
   }
 
@@ -328,7 +332,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
 
   @Override
   public Optional<String> trouble() {
-    return batches.trouble();
+    return batches.trouble().or(holdings::trouble);
   }
 
   /** Names the version once a member has told it, and warns of one that is unsafe. */

@@ -14,6 +14,7 @@ import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import io.etcd.jetcd.api.WatchGrpc;
@@ -21,8 +22,10 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
+import io.grpc.Grpc;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -54,6 +57,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +80,7 @@ final class EtcdMember {
   private final CompletableFuture<Channel> ready;
   private final AtomicBoolean isWatching = new AtomicBoolean();
   private volatile @Nullable EtcdVersion version;
+  private volatile boolean hasShownCertificate;
   private volatile boolean isAtStandIn;
   private volatile long learnAtNanos = Long.MIN_VALUE;
 
@@ -205,8 +210,10 @@ final class EtcdMember {
 
   /** A member that refuses to tell its version is used all the same. */
   private CompletableFuture<Channel> askVersion(Channel entered) {
-    StatusRequest request = StatusRequest.getDefaultInstance();
-    return call(entered, MaintenanceGrpc.getStatusMethod(), request, stepDeadline())
+    ClientCall<StatusRequest, StatusResponse> call =
+        entered.newCall(
+            MaintenanceGrpc.getStatusMethod(), CallOptions.DEFAULT.withDeadline(stepDeadline()));
+    return start(call, StatusRequest.getDefaultInstance())
         .handle(
             (status, failure) -> {
               if (failure == null) {
@@ -215,6 +222,8 @@ final class EtcdMember {
               } else if (EtcdFailure.of(failure).isSilence()) {
                 throw new CompletionException(failure);
               }
+              SSLSession tls = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+              hasShownCertificate = tls != null && tls.getLocalPrincipal() != null;
               return entered;
             });
   }
@@ -280,6 +289,11 @@ final class EtcdMember {
     return Optional.ofNullable(version);
   }
 
+  /** Whether etcd has asked for a client certificate, and got one. The member must be ready. */
+  boolean hasShownCertificate() {
+    return hasShownCertificate;
+  }
+
   /** Sends a request. The member must be ready. */
   CompletableFuture<? extends Message> send(Message request, Deadline deadline) {
     Channel entered = ready.join();
@@ -311,11 +325,12 @@ final class EtcdMember {
 
   private static <Q, A> CompletableFuture<A> call(
       Channel channel, MethodDescriptor<Q, A> method, Q request, Deadline deadline) {
+    return start(channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)), request);
+  }
+
+  private static <Q, A> CompletableFuture<A> start(ClientCall<Q, A> call, Q request) {
     CompletableFuture<A> answer = new CompletableFuture<>();
-    ClientCalls.asyncUnaryCall(
-        channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)),
-        request,
-        new Answered<>(answer));
+    ClientCalls.asyncUnaryCall(call, request, new Answered<>(answer));
     return answer;
   }
 

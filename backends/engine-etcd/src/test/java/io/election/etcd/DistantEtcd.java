@@ -23,6 +23,11 @@ record DistantEtcd(Etcd etcd, LeaseNetwork network) implements Etcd {
   public void onChange(Runnable hint) {}
 
   @Override
+  public boolean hasUser() {
+    return etcd.hasUser();
+  }
+
+  @Override
   public void close() {
     etcd.close();
   }

@@ -28,12 +28,13 @@ class EtcdCompactionTest {
   @Test
   void replicaWarnsOnceUnlessEtcdCompacts() throws Exception {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    try (EtcdServers servers = EtcdServers.of(1);
+    try (EtcdServers servers = EtcdLogin.usualServer();
         FaultyEtcd etcd = new FaultyEtcd(servers)) {
       assertThat(warningsOfNewReplica(etcd, "young")).isEmpty();
 
       RequestOp put =
-          EtcdKeys.put(ByteString.copyFromUtf8("other"), ByteString.EMPTY, EtcdKeys.NO_LEASE);
+          EtcdKeys.put(
+              ByteString.copyFromUtf8("/election/other"), ByteString.EMPTY, EtcdKeys.NO_LEASE);
       for (int round = 0; round < 20; round++) {
         etcd.ask(Collections.nCopies(500, TxnRequest.newBuilder().addSuccess(put).build()));
       }

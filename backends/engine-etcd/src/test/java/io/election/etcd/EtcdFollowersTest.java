@@ -24,7 +24,7 @@ class EtcdFollowersTest extends NamedFollowerContract {
   @BeforeAll
   static void startServer() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    etcd = EtcdServers.of(1);
+    etcd = EtcdLogin.usualServer();
   }
 
   @AfterAll
@@ -35,7 +35,7 @@ class EtcdFollowersTest extends NamedFollowerContract {
   }
 
   private static LeaseBackend connect(Duration ttl) {
-    return new EtcdLeases(EtcdCluster.at(etcd.addresses()), ttl);
+    return new EtcdLeases(EtcdLogin.usualClient(etcd.addresses()), ttl);
   }
 
   @Override

@@ -16,19 +16,19 @@ class EtcdGuestTest extends GoodGuestContract {
   @Override
   protected int startServer() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    servers = closedLater(EtcdServers.of(1));
+    servers = closedLater(EtcdLogin.usualServer());
     return servers.ports().get(0);
   }
 
   @Override
   protected LeasedElections.Builder client(int port) {
-    EtcdCluster cluster = EtcdCluster.at("http://127.0.0.1:" + port);
+    EtcdCluster cluster = EtcdLogin.usualClient("http://127.0.0.1:" + port);
     return EtcdElections.on(needsLogin ? cluster.withPassword("election", "secret") : cluster);
   }
 
   @Override
-  protected void refuseOneName() throws InterruptedException {
-    EtcdLogin.require(servers, "election", "secret");
+  protected void refuseOneName() {
+    EtcdLogin.require(servers, "election");
     needsLogin = true;
   }
 }

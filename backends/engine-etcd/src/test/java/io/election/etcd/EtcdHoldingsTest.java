@@ -10,13 +10,18 @@ import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.fixtures.servers.EtcdServers;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +34,12 @@ import org.junit.jupiter.api.Timeout;
 class EtcdHoldingsTest {
 
   private static final Duration TTL = Duration.ofMinutes(2);
+  private static final Etcd.Reply DENIED =
+      EtcdFailure.of(
+              Status.PERMISSION_DENIED
+                  .withDescription("etcdserver: permission denied")
+                  .asException())
+          .reply();
   private static EtcdServers servers;
 
   private final Owner ada = new Owner("ada", "", "1");
@@ -40,7 +51,7 @@ class EtcdHoldingsTest {
   @BeforeAll
   static void startEtcd() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    servers = EtcdServers.of(1);
+    servers = EtcdLogin.usualServer();
   }
 
   @AfterAll
@@ -151,6 +162,115 @@ class EtcdHoldingsTest {
     etcd.ask(etcd.withheld);
 
     assertThat(keptAlive).hasSize(2).contains(leaseOf(2));
+  }
+
+  /** Changes the answers to the keep-alives of one lease. */
+  private void answerKeepAlives(long lease, UnaryOperator<Etcd.Reply> change) {
+    etcd.onReply =
+        (request, reply) ->
+            request instanceof LeaseKeepAliveRequest keepAlive && keepAlive.getID() == lease
+                ? change.apply(reply)
+                : reply;
+  }
+
+  private void answerTimeLeft(long lease, long seconds) {
+    answerKeepAlives(
+        lease,
+        reply ->
+            Etcd.Reply.of(
+                ((LeaseKeepAliveResponse) reply.answer()).toBuilder().setTTL(seconds).build()));
+  }
+
+  /** G19. */
+  @Test
+  void keepAliveForLessThanTheTtlRenewsNothingAndEndsNothing() throws Exception {
+    List<Grant> grants = leases.acquire(List.of(name(0)), ada, TTL.plusMillis(1));
+    answerTimeLeft(leaseOf(0), TTL.toSeconds());
+
+    assertThatThrownBy(() -> leases.renew(grants)).hasMessageContaining("gRPC proxy");
+
+    answerTimeLeft(leaseOf(0), TTL.toSeconds() + 1);
+    renew(grants);
+    assertThat(leases.trouble()).isEmpty();
+  }
+
+  @Test
+  void targetOfAnUnansweredMoveCountsAlthoughItsKeepAliveIsShort() throws Exception {
+    List<Grant> all = new ArrayList<>(acquire(0, 2));
+    all.addAll(acquire(2, 3));
+    etcd.withholds = FaultyEtcd::isChange;
+    renew(all);
+    answerTimeLeft(leaseOf(0), 1);
+
+    assertThatThrownBy(() -> leases.renew(all)).hasMessageContaining("gRPC proxy");
+  }
+
+  @Test
+  void shortLeaseOfAPreferenceIsNoFailure() throws Exception {
+    List<Grant> grants = acquire(0, 1);
+    leases.prefer(name(0), "bob");
+    answerTimeLeft(key(0, 1).getLease(), 1);
+
+    assertThat(leases.renew(grants)).containsValue(Renewal.WANTED_ELSEWHERE);
+    assertThat(leases.trouble()).isEmpty();
+  }
+
+  @Test
+  void failureOfOneLeaseCostsOnlyItsNamesAndMovesNothing() throws Exception {
+    List<Grant> healthy = acquire(0, 1);
+    List<Grant> all = new ArrayList<>(healthy);
+    all.addAll(acquire(1, 2));
+    long lease = leaseOf(1);
+    answerKeepAlives(lease, reply -> FaultyEtcd.NO_ANSWER);
+
+    assertThat(leases.renew(all)).containsOnlyKeys(healthy);
+
+    assertThat(leaseOf(1)).isEqualTo(lease);
+    assertThat(leases.trouble()).contains("election " + name(1) + ": no answer");
+  }
+
+  /** G21. */
+  @Test
+  void keysLeaveADeniedLeaseAndAreRenewedOnlyAtTheNextKeepAlive() throws Exception {
+    List<Grant> grants = acquire(0, 2);
+    long denied = leaseOf(0);
+    answerKeepAlives(denied, reply -> DENIED);
+
+    assertThatThrownBy(() -> leases.renew(grants)).hasMessageEndingWith("permission denied");
+
+    assertThat(renew(grants)).containsExactly(leaseOf(0)).doesNotContain(denied);
+  }
+
+  @Test
+  void unansweredMoveFromADeniedLeaseIsRepeatedToTheSameLease() throws Exception {
+    List<Grant> grants = acquire(0, 2);
+    answerKeepAlives(leaseOf(0), reply -> DENIED);
+    etcd.withholds = FaultyEtcd::isChange;
+    assertThatThrownBy(() -> leases.renew(grants)).hasMessageEndingWith("permission denied");
+    etcd.withholds = request -> false;
+    etcd.rounds.clear();
+
+    assertThatThrownBy(() -> leases.renew(grants)).hasMessageEndingWith("permission denied");
+
+    assertThat(etcd.sent(LeaseGrantRequest.class)).isEmpty();
+    assertThat(etcd.keptAlive()).hasSize(2).contains(leaseOf(0));
+    assertThat(renew(grants)).containsExactly(leaseOf(0));
+  }
+
+  @Test
+  void deniedLeaseIsReplacedOnceBetweenTwoRenewals() throws Exception {
+    List<Grant> grants = acquire(0, 2);
+    for (int round = 0; round < 2; round++) {
+      etcd.rounds.clear();
+      etcd.onReply = (request, reply) -> request instanceof LeaseKeepAliveRequest ? DENIED : reply;
+      for (int call = 0; call < 3; call++) {
+        assertThatThrownBy(() -> leases.renew(grants)).hasMessageEndingWith("permission denied");
+      }
+      assertThat(etcd.sent(LeaseGrantRequest.class)).hasSize(1);
+
+      etcd.onReply = (request, reply) -> reply;
+      renew(grants);
+    }
   }
 
   @Test

@@ -29,7 +29,7 @@ class EtcdHostsTest {
       TxnRequest.newBuilder().addAllSuccess(EtcdKeys.of("billing").look()).build();
 
   private final int port = Ports.free();
-  private final EtcdCluster named = EtcdCluster.at("http://etcd.invalid:" + port);
+  private final EtcdCluster named = EtcdLogin.usualClient("http://etcd.invalid:" + port);
   private final EtcdHosts hosts = resolvingOnce();
 
   /** Single members that advertise the same address have the same cluster id. */
@@ -42,8 +42,8 @@ class EtcdHostsTest {
   @BeforeEach
   void start() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    ours = EtcdServers.of(1, peers -> advertised);
-    direct = EtcdCluster.at(ours.addresses());
+    ours = EtcdLogin.usual(EtcdServers.of(1, peers -> advertised));
+    direct = EtcdLogin.usualClient(ours.addresses());
     giveAddressTo(ours);
   }
 
@@ -58,13 +58,13 @@ class EtcdHostsTest {
   @Test
   void eachConnectionToTheLastGoodAddressMustShowTheIdentity() throws Exception {
     learn(direct, hosts);
-    try (EtcdServers unrelated = EtcdServers.of(1, peers -> advertised);
+    try (EtcdServers unrelated = EtcdLogin.usual(EtcdServers.of(1, peers -> advertised));
         EtcdConnection etcd = connect(named, hosts)) {
       assertThat(read(etcd)).isEqualTo(2);
       address.close();
       giveAddressTo(unrelated);
       // Meanwhile gRPC notices the end, and would connect again by itself.
-      learn(EtcdCluster.at(unrelated.addresses()), resolvingOnce());
+      learn(EtcdLogin.usualClient(unrelated.addresses()), resolvingOnce());
 
       assertThatThrownBy(() -> read(etcd)).hasMessageContaining("another cluster");
 
@@ -75,14 +75,14 @@ class EtcdHostsTest {
 
     // The right identity does not excuse another cluster id.
     hosts.answered(42, false);
-    try (EtcdConnection etcd = connect(named, hosts)) {
+    try (EtcdConnection etcd = connect(EtcdLogin.withStatus(named), hosts)) {
       assertThatThrownBy(() -> read(etcd)).hasMessageContaining("another cluster");
     }
   }
 
   @Test
   void aUserWhoMayOnlyReadLearnsTheIdentityThatAnotherHasWritten() throws Exception {
-    EtcdLogin.require(ours, "watcher", "secret", Permission.Type.READ, "/election/");
+    EtcdLogin.require(ours, "watcher", Permission.Type.READ, "/election/");
     learn(direct.withPassword("root", "secret"), resolvingOnce());
     learn(direct.withPassword("watcher", "secret"), hosts);
 
@@ -93,7 +93,7 @@ class EtcdHostsTest {
 
   @Test
   void aUserWithoutThatKeyWorksAndNeedsDns() throws Exception {
-    EtcdLogin.require(ours, "billing", "secret", Permission.Type.READWRITE, "/election/leader/");
+    EtcdLogin.require(ours, "billing", Permission.Type.READWRITE, "/election/leader/");
 
     try (EtcdConnection etcd = connect(direct.withPassword("billing", "secret"), hosts)) {
       assertThat(List.of(read(etcd), read(etcd), read(etcd))).containsOnly(2);

@@ -49,10 +49,10 @@ class EtcdJobsTest extends JobStoreContract {
   private static Etcd etcd;
 
   @BeforeAll
-  static void start() throws IOException, InterruptedException {
+  static void start() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
     servers = EtcdServers.of(1);
-    EtcdLogin.require(servers, "shop", "secret");
+    EtcdLogin.require(servers, "shop");
     etcd = new EtcdConnection(cluster(), TTL);
   }
 

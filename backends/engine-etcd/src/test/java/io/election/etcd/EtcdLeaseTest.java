@@ -29,7 +29,7 @@ class EtcdLeaseTest extends LeaseBackendContract {
     public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
       return new EtcdLeases(
           new DistantEtcd(
-              new EtcdConnection(EtcdCluster.at(servers.addresses()), PATIENCE), network),
+              new EtcdConnection(EtcdLogin.usualClient(servers.addresses()), PATIENCE), network),
           Duration.ofSeconds(1));
     }
 
@@ -49,7 +49,7 @@ class EtcdLeaseTest extends LeaseBackendContract {
   @Override
   protected LeaseServer startServer() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    return new Server(EtcdServers.of(1));
+    return new Server(EtcdLogin.usualServer());
   }
 
   @Override

@@ -14,12 +14,12 @@ import io.election.contracts.FaultyLink;
 import io.election.contracts.FaultyLink.State;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.Ports;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +52,7 @@ class EtcdLeasesTest {
   @BeforeEach
   void startEtcd() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    servers = EtcdServers.of(1);
+    servers = EtcdLogin.usualServer();
   }
 
   @AfterEach
@@ -65,7 +63,7 @@ class EtcdLeasesTest {
   }
 
   @Test
-  void allNamesOfAProcessHaveOneLeaseSoon() throws Exception {
+  void allNamesOfAProcessShareTheFewestLeasesSoon() throws Exception {
     FaultyEtcd etcd = new FaultyEtcd(servers);
     try (EtcdLeases leases = new EtcdLeases(etcd, TTL)) {
       List<String> shards = IntStream.range(0, 120).mapToObj(shard -> "shards/" + shard).toList();
@@ -80,7 +78,40 @@ class EtcdLeasesTest {
 
       assertThat(renewals).hasSize(121).containsValue(Renewal.RENEWED);
       assertThat(new TreeSet<>(renewals.values())).containsExactly(Renewal.RENEWED);
-      assertThat(etcd.keptAlive()).hasSize(1);
+      assertThat(etcd.keptAlive()).hasSize(etcd.hasUser() ? 2 : 1);
+    }
+  }
+
+  /** A client without a user is not capped, also if it has an {@link SSLContext}. */
+  @Test
+  void onlyALoginOrACertificateMakesAUser(@TempDir Path directory) throws Exception {
+    SelfSigned certificate = SelfSigned.make(directory.resolve("etcd.p12"), EtcdLogin.LIMITED);
+    int port = Ports.free();
+    try (EtcdServers own = EtcdServers.of(1);
+        FaultyLink link = new FaultyLink(own.ports().get(0), certificate.context())) {
+      own.requireCertificateAt(port, certificate.certificateFile(), certificate.keyFile());
+      EtcdCluster plain = EtcdCluster.at(own.addresses());
+
+      assertThat(leasesOfManyNames(plain)).isOne();
+      assertThat(leasesOfManyNames(withTls(link.port(), certificate))).isOne();
+      EtcdLogin.requireLimited(own);
+      assertThat(leasesOfManyNames(withTls(port, certificate))).isEqualTo(2);
+      assertThat(leasesOfManyNames(plain.withPassword(EtcdLogin.LIMITED, EtcdLogin.PASSWORD)))
+          .isEqualTo(2);
+    }
+  }
+
+  private static EtcdCluster withTls(int port, SelfSigned certificate) throws Exception {
+    return EtcdCluster.at("https://127.0.0.1:" + port).withTls(certificate.context());
+  }
+
+  private int leasesOfManyNames(EtcdCluster cluster) throws LeaseException {
+    FaultyEtcd etcd = new FaultyEtcd(cluster);
+    try (EtcdLeases leases = new EtcdLeases(etcd, TTL)) {
+      List<String> names =
+          IntStream.rangeClosed(0, EtcdPacking.KEYS_ON_LEASE).mapToObj(String::valueOf).toList();
+      assertThat(leases.renew(leases.acquire(names, ada, TTL))).hasSameSizeAs(names);
+      return etcd.keptAlive().size();
     }
   }
 
@@ -112,7 +143,7 @@ class EtcdLeasesTest {
     LoadBalancerRegistry balancers = LoadBalancerRegistry.getDefaultRegistry();
     balancers.deregister(balancers.getProvider("pick_first"));
 
-    try (EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
+    try (EtcdLeases leases = new EtcdLeases(EtcdLogin.usualClient(servers.addresses()), TTL)) {
       assertThat(leases.acquire(List.of("billing"), ada, TTL)).hasSize(1);
     }
   }
@@ -120,8 +151,8 @@ class EtcdLeasesTest {
   @Test
   void othersHearThatANameIsFree() throws Exception {
     CountDownLatch heard = new CountDownLatch(1);
-    try (EtcdLeases first = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL);
-        EtcdLeases second = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
+    try (EtcdLeases first = new EtcdLeases(EtcdLogin.usualClient(servers.addresses()), TTL);
+        EtcdLeases second = new EtcdLeases(EtcdLogin.usualClient(servers.addresses()), TTL)) {
       second.onChange(heard::countDown);
       List<Grant> grants = first.acquire(List.of("billing"), ada, TTL);
       // The watch begins at some time after its first answer.
@@ -135,7 +166,7 @@ class EtcdLeasesTest {
 
   @Test
   void whoHasAPasswordLogsIn() throws Exception {
-    EtcdLogin.require(servers, "election", "secret");
+    EtcdLogin.require(servers, "election");
     try (EtcdLeases stranger = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL);
         EtcdLeases wrong =
             new EtcdLeases(
@@ -164,7 +195,7 @@ class EtcdLeasesTest {
 
   @Test
   void nameThatEtcdRefusesFailsAlone() throws Exception {
-    EtcdLogin.require(servers, "election", "secret");
+    EtcdLogin.require(servers, "election");
     AtomicLong clock = new AtomicLong();
     FaultyEtcd etcd = new FaultyEtcd(withLogin(servers.addresses()));
     try (EtcdLeases leases = new EtcdLeases(etcd, clock::get, TTL)) {
@@ -192,7 +223,7 @@ class EtcdLeasesTest {
   /** The login and the first request together take longer than any one call may. */
   @Test
   void distantEtcdWithALoginIsReached() throws Exception {
-    EtcdLogin.require(servers, "election", "secret");
+    EtcdLogin.require(servers, "election");
     try (FaultyLink proxy = new FaultyLink(servers.ports().get(0), Duration.ofMillis(440));
         EtcdLeases leases = new EtcdLeases(withLogin(proxy.address()), Duration.ofSeconds(5))) {
       LocalHost.await(() -> answers(leases));
@@ -204,7 +235,7 @@ class EtcdLeasesTest {
     try (FaultyLink silent = new FaultyLink(servers.ports().get(0));
         EtcdLeases leases =
             new EtcdLeases(
-                EtcdCluster.at(silent.address() + "," + servers.addresses()),
+                EtcdLogin.usualClient(silent.address() + "," + servers.addresses()),
                 Duration.ofSeconds(2))) {
       silent.become(State.SILENT);
       LocalHost.await(() -> answers(leases));
@@ -233,7 +264,8 @@ class EtcdLeasesTest {
     Logger log = Logger.getLogger("io.election");
     LogQueue.shared().flush(Duration.ofMinutes(1));
     log.setFilter(line -> logged.add(line.getMessage()));
-    try (EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
+    EtcdCluster cluster = EtcdLogin.withStatus(EtcdLogin.usualClient(servers.addresses()));
+    try (EtcdLeases leases = new EtcdLeases(cluster, TTL)) {
       assertThat(leases.description()).startsWith("etcd; ");
       assertThat(leases.observe("billing")).isEmpty();
       assertThat(leases.observe("billing")).isEmpty();
@@ -250,7 +282,7 @@ class EtcdLeasesTest {
   @Test
   void closeEndsAllThreadsAndNothingConnectsAgain() throws Exception {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
-    EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL);
+    EtcdLeases leases = new EtcdLeases(EtcdLogin.usualClient(servers.addresses()), TTL);
     leases.onChange(() -> {});
     assertThat(leases.acquire(List.of("billing"), ada, TTL)).hasSize(1);
 
@@ -268,7 +300,7 @@ class EtcdLeasesTest {
   @Test
   void etcdThatIsAwayIsToldOfInOneWayAndFoundAgain() throws Exception {
     try (EtcdLeases leases =
-        new EtcdLeases(EtcdCluster.at(servers.addresses()), Duration.ofSeconds(16))) {
+        new EtcdLeases(EtcdLogin.usualClient(servers.addresses()), Duration.ofSeconds(16))) {
       LocalHost.await(() -> answers(leases));
       List<Grant> grants = leases.acquire(List.of("billing"), ada, TTL);
       servers.signal("STOP", 0);
@@ -296,7 +328,7 @@ class EtcdLeasesTest {
   void certificateIsChecked(@TempDir Path directory) throws Exception {
     SSLContext certificate = certificate(directory.resolve("etcd.p12"));
     try (FaultyLink link = new FaultyLink(servers.ports().get(0), certificate)) {
-      EtcdCluster cluster = EtcdCluster.at("https://127.0.0.1:" + link.port());
+      EtcdCluster cluster = EtcdLogin.usualClient("https://127.0.0.1:" + link.port());
       try (EtcdLeases trusting = new EtcdLeases(cluster.withTls(certificate), TTL);
           EtcdLeases stranger = new EtcdLeases(cluster, TTL)) {
         assertThat(trusting.acquire(List.of("billing"), ada, TTL)).hasSize(1);
@@ -313,11 +345,12 @@ class EtcdLeasesTest {
     try (FaultyLink link = new FaultyLink(servers.ports().get(0), renewed);
         LeaseBackend leases =
             EtcdBackendProviderTest.open(
-                Map.of(
-                    "election.etcd.endpoints",
-                    "https://127.0.0.1:" + link.port(),
-                    "election.etcd.tls-configuration",
-                    "etcd"),
+                EtcdLogin.usualKeys(
+                    Map.of(
+                        "election.etcd.endpoints",
+                        "https://127.0.0.1:" + link.port(),
+                        "election.etcd.tls-configuration",
+                        "etcd")),
                 Map.of("etcd", loaded::get))) {
       assertThatThrownBy(() -> leases.observe("billing"))
           .hasMessageStartingWith("etcd cannot be reached by TLS: ");
@@ -328,26 +361,7 @@ class EtcdLeasesTest {
     }
   }
 
-  /** One that vouches for itself and is trusted. */
   private static SSLContext certificate(Path file) throws Exception {
-    String options =
-        "-genkeypair -keyalg EC -alias etcd -dname CN=etcd -ext san=ip:127.0.0.1 -storetype PKCS12"
-            + " -storepass password -keystore";
-    List<String> command = new ArrayList<>(List.of(options.split(" ")));
-    command.add(0, Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.add(file.toString());
-    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
-    KeyStore store = KeyStore.getInstance(file.toFile(), "password".toCharArray());
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, "password".toCharArray());
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    trusted.setCertificateEntry("etcd", store.getCertificate("etcd"));
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-    return context;
+    return SelfSigned.make(file, "etcd").context();
   }
 }

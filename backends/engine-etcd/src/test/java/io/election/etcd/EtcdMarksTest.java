@@ -16,14 +16,11 @@ import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
-import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +51,7 @@ class EtcdMarksTest {
   @BeforeAll
   static void start() throws IOException {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
-    servers = EtcdServers.of(1);
+    servers = EtcdLogin.usualServer();
   }
 
   @AfterAll
@@ -155,18 +152,13 @@ class EtcdMarksTest {
 
   private void writeOtherKey(int times) throws LeaseException {
     RequestOp put =
-        EtcdKeys.put(ByteString.copyFromUtf8("other"), ByteString.EMPTY, EtcdKeys.NO_LEASE);
+        EtcdKeys.put(
+            ByteString.copyFromUtf8("/election/other"), ByteString.EMPTY, EtcdKeys.NO_LEASE);
     etcd.ask(Collections.nCopies(times, TxnRequest.newBuilder().addSuccess(put).build()));
   }
 
-  static void compact(EtcdServers servers, long revision) throws InterruptedException {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", servers.ports().get(0)).usePlaintext().build();
-    try {
-      KVGrpc.newBlockingStub(channel)
-          .compact(CompactionRequest.newBuilder().setRevision(revision).build());
-    } finally {
-      channel.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
-    }
+  static void compact(EtcdServers servers, long revision) {
+    CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).build();
+    EtcdLogin.administer(servers, channel -> KVGrpc.newBlockingStub(channel).compact(request));
   }
 }

@@ -36,8 +36,8 @@ class EtcdRecoveryTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 5})
   void tokensRiseAfterARestore(int grants) throws Exception {
-    try (EtcdServers servers = EtcdServers.of(1);
-        EtcdServers restored = EtcdServers.of(1);
+    try (EtcdServers servers = EtcdLogin.usualServer();
+        EtcdServers restored = EtcdLogin.usualServer();
         FaultyEtcd etcd = new FaultyEtcd(servers);
         EtcdLeases ada = new EtcdLeases(etcd, clock::get, TTL);
         EtcdLeases newcomer = new EtcdLeases(new FaultyEtcd(restored), TTL)) {
@@ -59,7 +59,7 @@ class EtcdRecoveryTest {
   @Test
   void holderHasAHeadStartAfterAnOutage() throws Exception {
     List<String> names = List.of("billing", "abandoned");
-    try (EtcdServers servers = EtcdServers.of(1);
+    try (EtcdServers servers = EtcdLogin.usualServer();
         FaultyEtcd etcd = new FaultyEtcd(servers);
         EtcdLeases ada = new EtcdLeases(etcd, clock::get, TTL);
         EtcdLeases bob = new EtcdLeases(etcd, clock::get, TTL)) {

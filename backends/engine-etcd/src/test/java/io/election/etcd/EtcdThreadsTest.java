@@ -20,9 +20,9 @@ class EtcdThreadsTest {
   void connectionReplacesANetworkThreadThatHasEnded() throws Exception {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
     List<TxnRequest> request = List.of(TxnRequest.getDefaultInstance());
-    try (EtcdServers servers = EtcdServers.of(1)) {
+    try (EtcdServers servers = EtcdLogin.usualServer()) {
       EtcdConnection etcd =
-          new EtcdConnection(EtcdCluster.at(servers.addresses()), Duration.ofSeconds(40));
+          new EtcdConnection(EtcdLogin.usualClient(servers.addresses()), Duration.ofSeconds(40));
       try {
         assertThat(etcd.ask(request)).hasSize(1);
         EtcdThreads threads = (EtcdThreads) Internals.field(etcd, "threads");

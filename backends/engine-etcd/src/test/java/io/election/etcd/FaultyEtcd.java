@@ -29,7 +29,7 @@ final class FaultyEtcd implements Etcd {
   private Etcd etcd;
 
   FaultyEtcd(EtcdServers servers) {
-    this(EtcdCluster.at(servers.addresses()));
+    this(EtcdLogin.usualClient(servers.addresses()));
   }
 
   FaultyEtcd(EtcdCluster cluster) {
@@ -39,7 +39,7 @@ final class FaultyEtcd implements Etcd {
   /** Turns to other servers, which is how a restore looks to a client. */
   void moveTo(EtcdServers servers) {
     etcd.close();
-    etcd = new EtcdConnection(EtcdCluster.at(servers.addresses()), Duration.ofSeconds(30));
+    etcd = new EtcdConnection(EtcdLogin.usualClient(servers.addresses()), Duration.ofSeconds(30));
   }
 
   /** Whether a request changes the keys of names. */
@@ -47,12 +47,12 @@ final class FaultyEtcd implements Etcd {
     return request instanceof TxnRequest transaction && transaction.getSuccess(0).hasRequestTxn();
   }
 
+  <R extends Message> List<R> sent(Class<R> type) {
+    return rounds.stream().flatMap(List::stream).filter(type::isInstance).map(type::cast).toList();
+  }
+
   List<Long> keptAlive() {
-    return rounds.stream()
-        .flatMap(List::stream)
-        .filter(LeaseKeepAliveRequest.class::isInstance)
-        .map(request -> ((LeaseKeepAliveRequest) request).getID())
-        .toList();
+    return sent(LeaseKeepAliveRequest.class).stream().map(LeaseKeepAliveRequest::getID).toList();
   }
 
   @Override
@@ -79,6 +79,11 @@ final class FaultyEtcd implements Etcd {
   @Override
   public Optional<EtcdVersion> version() {
     return etcd.version();
+  }
+
+  @Override
+  public boolean hasUser() {
+    return etcd.hasUser();
   }
 
   @Override
