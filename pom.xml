@@ -72,6 +72,8 @@
     <assertj.version>3.27.6</assertj.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <jetcd.version>0.8.5</jetcd.version>
+    <!-- Of node.jar and engine-etcd. The one in Quarkus' BOM has published vulnerabilities. -->
+    <netty.version>4.1.141.Final</netty.version>
     <jazzer.version>0.26.0</jazzer.version>
     <axe.version>4.10.1</axe.version>
     <selenium.version>4.52.0</selenium.version>

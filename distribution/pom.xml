@@ -28,13 +28,13 @@
   </properties>
 
   <!-- The BOM of Quarkus has older versions with published vulnerabilities; SECURITY.md says what remains.
-       The published modules stay on that BOM, because applications run them with it. -->
+       The published modules stay on that BOM, because applications run them with it; only engine-etcd has this Netty. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>4.1.141.Final</version>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -18,6 +18,19 @@
     <slow.tests>EtcdFollowersTest,EtcdGuestTest,EtcdHoldingsTest,EtcdHostsTest,EtcdJobsTest,EtcdLeaseTest,EtcdLeasesTest,EtcdMarksTest,EtcdPackingTest,EtcdProxyTest,EtcdRecoveryTest,EtcdThreadsTest,EtcdCompactionTest</slow.tests>
   </properties>
 
+  <!-- A program without a BOM of its own gets the Netty of node.jar. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

@@ -38,7 +38,7 @@ class ConsumerTest {
     }
     List<String> jars = build.thirdParties("etcd");
     assertThat(versions(jars, "io/grpc/")).hasSize(1);
-    assertThat(versions(jars, "io/netty/")).hasSize(1);
+    assertThat(versions(jars, "io/netty/")).containsExactly(nettyOfNodeJar());
     assertThat(jars).hasSizeLessThanOrEqualTo(24).noneMatch(jar -> jar.contains("jackson"));
   }
 
@@ -99,6 +99,11 @@ class ConsumerTest {
     assertThat(build.report("WrongBackendTest"))
         .contains("Tests run: 1, Failures: 1")
         .containsPattern("two lead|the token does not rise");
+  }
+
+  private static String nettyOfNodeJar() throws IOException {
+    return Files.readString(Path.of("..", "..", "pom.xml"))
+        .replaceFirst("(?s).*<netty.version>(.*)</netty.version>.*", "$1");
   }
 
   private static List<String> versions(List<String> jars, String beginning) {
