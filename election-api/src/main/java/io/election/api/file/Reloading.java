@@ -1,5 +1,6 @@
 package io.election.api.file;
 
+import io.election.api.file.internal.WaitingFiles;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
@@ -69,6 +70,9 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
 
   private Map<Path, Reading> parsed;
 
+  /** Whether the latest parse gave a value. */
+  private boolean isUsable = true;
+
   Reloading(Collection<Path> paths, Parser<T> parser, BiConsumer<Level, String> log) {
     this.paths = paths.stream().distinct().toList();
     this.parser = parser;
@@ -133,27 +137,46 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
     if (!changed(before, seen).isEmpty()) {
       return;
     }
-    String changed = changed(parsed, seen);
+    List<Path> changed = changed(parsed, seen);
     parsed = seen;
-    if (changed.isEmpty()) {
+    if (changed.isEmpty() && !isDue()) {
       return;
     }
+    Collection<Path> waited = waiting();
+    List<Path> fresh =
+        paths.stream().filter(path -> changed.contains(path) || waited.contains(path)).toList();
     try {
       value = parse(parser, seen);
-      log.accept(Level.INFO, "reloaded " + changed);
+      isUsable = true;
+      List<Path> adopted = fresh.stream().filter(path -> !waiting().contains(path)).toList();
+      if (!adopted.isEmpty()) {
+        log.accept(Level.INFO, "reloaded " + names(adopted));
+      }
     } catch (RuntimeException unusable) {
+      isUsable = false;
       log.accept(
           Level.WARNING,
-          Objects.requireNonNullElse(unusable.getMessage(), changed + " cannot be used")
+          Objects.requireNonNullElse(unusable.getMessage(), names(fresh) + " cannot be used")
               + "; the previous credentials stay in use");
     }
   }
 
-  private String changed(Map<Path, Reading> before, Map<Path, Reading> now) {
+  private boolean isDue() {
+    return isUsable && parser instanceof WaitingFiles files && files.isDue();
+  }
+
+  private Collection<Path> waiting() {
+    return parser instanceof WaitingFiles files ? files.waiting() : List.of();
+  }
+
+  private List<Path> changed(Map<Path, Reading> before, Map<Path, Reading> now) {
     return paths.stream()
         .filter(path -> !readingOf(before, path).isSameAs(readingOf(now, path)))
-        .map(Path::toString)
-        .collect(Collectors.joining(", "));
+        .toList();
+  }
+
+  private static String names(List<Path> paths) {
+    return paths.stream().map(Path::toString).collect(Collectors.joining(", "));
   }
 
   private static Map<Path, Reading> read(List<Path> paths, Map<Path, Reading> pipes) {

@@ -21,6 +21,15 @@ public interface KnownMembers {
     return true;
   }
 
+  /**
+   * Whether the current list of members has this id and no other.
+   *
+   * @since 0.9.0
+   */
+  default boolean isOnlyMember(int nodeId) {
+    return false;
+  }
+
   /** Whether the holder of a certificate from a trusted authority may speak for this node. */
   default boolean identifies(MemberCertificate certificate, int nodeId) {
     return certificate.names(nodeId);

@@ -3,6 +3,10 @@ package io.election.api.transport;
 import io.election.api.file.Pem;
 import io.election.api.file.Reloading;
 import io.election.api.file.TextFile;
+import io.election.api.internal.CertificateChoice;
+import io.election.api.internal.CertificateChoice.Candidate;
+import io.election.api.internal.ChoosingParser;
+import io.election.api.internal.MemberTrust;
 import io.election.api.internal.PemTls;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -24,6 +29,9 @@ public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities
 
   /**
    * Reads the files, and reads them again when they change, until the result is closed.
+   *
+   * <p>A new certificate waits, with a warning, while a member with the same authorities would
+   * refuse it and accept the present one. New authorities do not wait for it.
    *
    * @param nodeId the member that the certificate must name, see {@link MemberCertificate}
    * @throws IllegalArgumentException if they cannot be used; one line names the file and the cause
@@ -44,20 +52,27 @@ public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities
    */
   public Reloading<SSLContext> open(
       int nodeId, KnownMembers members, Consumer<List<X509Certificate>> inUse) {
-    return Reloading.of(
-        List.of(certificate, privateKey, authorities),
+    CertificateChoice<Keys> choice = new CertificateChoice<>(() -> members.isOnlyMember(nodeId));
+    Reloading.Parser<SSLContext> parser =
         files -> {
           TextFile own = files.apply(certificate);
           TextFile key = files.apply(privateKey);
           TextFile trusted = files.apply(authorities);
-          SSLContext context = context(nodeId, members, own, key, trusted);
-          inUse.accept(PemTls.withIssuer(Pem.certificates(own), Pem.certificates(trusted)));
+          Keys offered = keys(nodeId, members, own, key);
+          MemberTrust trust = new MemberTrust(Pem.certificates(trusted), List.of());
+          Keys chosen = choice.choose(new Candidate<>(own.name(), offered.chain(), offered), trust);
+          SSLContext context = context(chosen, trust, trusted);
+          inUse.accept(PemTls.withIssuer(chosen.chain(), trust.authorities()));
           return context;
-        });
+        };
+    return Reloading.of(
+        List.of(certificate, privateKey, authorities),
+        new ChoosingParser<>(parser, choice, List.of(certificate, privateKey)));
   }
 
-  private static SSLContext context(
-      int nodeId, KnownMembers members, TextFile own, TextFile key, TextFile trusted) {
+  private record Keys(List<X509Certificate> chain, List<KeyManager> managers) {}
+
+  private static Keys keys(int nodeId, KnownMembers members, TextFile own, TextFile key) {
     List<X509Certificate> chain = Pem.certificates(own);
     MemberCertificate leaf = new MemberCertificate(chain.get(0));
     if (!members.acceptOwn(leaf, nodeId)) {
@@ -69,15 +84,22 @@ public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities
               MemberCertificate.nameOf(nodeId)));
     }
     try {
+      return new Keys(chain, List.of(PemTls.keys(chain, Pem.privateKeyOf(own, key))));
+    } catch (GeneralSecurityException | IOException unusable) {
+      throw own.refusal("is not a chain; put this node's certificate first, then each issuer once");
+    }
+  }
+
+  private static SSLContext context(Keys keys, MemberTrust trust, TextFile trusted) {
+    try {
       SSLContext context =
           PemTls.context(
-              PemTls.keys(chain, Pem.privateKeyOf(own, key)),
-              PemTls.trust(Pem.certificates(trusted)));
+              keys.managers().toArray(KeyManager[]::new), PemTls.trust(trust.authorities()));
       // A resumed session skips the trust store, and its ticket can outlive this context.
       context.getServerSessionContext().setSessionTimeout(1);
       return context;
     } catch (GeneralSecurityException | IOException unusable) {
-      throw own.refusal("is not a chain; put this node's certificate first, then each issuer once");
+      throw trusted.refusal("cannot be used: " + unusable.getMessage());
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
@@ -82,6 +83,26 @@ public final class TlsFiles {
         .flatMap(Function.identity())
         .distinct()
         .toList();
+  }
+
+  /** The files with this node's keys and certificates. */
+  public List<Path> ownPaths() {
+    return Stream.concat(
+            pairs.stream().flatMap(pair -> Stream.of(pair.certificate(), pair.key())), keyStores())
+        .toList();
+  }
+
+  /** Names the files with this node's certificates, or else their configuration. */
+  public String nameOfCertificates() {
+    String names =
+        Stream.concat(pairs.stream().map(Pair::certificate), keyStores())
+            .map(Path::toString)
+            .collect(Collectors.joining(" or "));
+    return names.isEmpty() ? prefix + "key-store" : names;
+  }
+
+  private Stream<Path> keyStores() {
+    return OTHER_KEYS.stream().filter(key -> key.startsWith("key-store.")).flatMap(this::files);
   }
 
   /**

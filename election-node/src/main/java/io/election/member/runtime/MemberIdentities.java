@@ -59,6 +59,11 @@ final class MemberIdentities implements KnownMembers {
   }
 
   @Override
+  public boolean isOnlyMember(int nodeId) {
+    return listed.get().members().stream().map(Member::id).toList().equals(List.of(nodeId));
+  }
+
+  @Override
   public boolean identifies(MemberCertificate certificate, int nodeId) {
     if (certificate.names(nodeId)) {
       return true;

@@ -2,18 +2,27 @@ package io.election.transport.rest.client;
 
 import io.election.api.Member;
 import io.election.api.file.Pem;
+import io.election.api.internal.CertificateChoice;
+import io.election.api.internal.CertificateChoice.Candidate;
+import io.election.api.internal.MemberTrust;
 import io.election.api.internal.PemTls;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.TransportSettings;
+import io.election.http.access.TlsFiles;
 import io.election.transport.rest.security.PeerIdentities;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import jakarta.inject.Singleton;
+import java.io.ByteArrayInputStream;
+import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
+import java.security.cert.CRL;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
@@ -76,25 +86,51 @@ class MemberTls {
     return new RegistryTlsContext(this, name, nodeId, vertx);
   }
 
-  /** The certificates that are in use: this node's, then those that it trusts. */
-  List<Set<Certificate>> certificates(String name, int nodeId) {
+  /** What is in use, to be compared: this node's chains, the authorities and the revocations. */
+  List<?> content(String name, int nodeId) {
     TlsConfiguration tls = usable(name, nodeId);
-    return List.of(new HashSet<>(own(tls)), certificates(tls.getTrustStore()));
+    return List.of(
+        own(tls).stream().map(leaf -> chainOf(tls, leaf)).collect(Collectors.toSet()),
+        certificates(tls.getTrustStore()),
+        tls.getSSLOptions().getCrlValues());
   }
 
   /**
-   * Uses from now on what the registry holds.
+   * Uses from now on the trust that the registry holds, and its keys if the choice takes them.
    *
    * @throws IllegalArgumentException if that cannot be used; nothing has changed then
    */
-  void adopt(String name, int nodeId) {
-    inUse.put(name, checked(name, nodeId));
+  void adopt(String name, int nodeId, TlsFiles files, CertificateChoice<TlsConfiguration> choice) {
+    TlsConfiguration offered = checked(name, nodeId);
+    TlsConfiguration keys =
+        choice.choose(
+            new Candidate<>(files.nameOfCertificates(), ownChain(offered, nodeId), offered),
+            new MemberTrust(x509(certificates(offered.getTrustStore())), revocations(offered)));
+    inUse.put(name, new TlsSnapshot(keys, offered));
+  }
+
+  static List<CRL> revocations(TlsConfiguration tls) {
+    List<CRL> lists = new ArrayList<>();
+    try {
+      for (Buffer list : tls.getSSLOptions().getCrlValues()) {
+        lists.addAll(
+            CertificateFactory.getInstance("X.509")
+                .generateCRLs(new ByteArrayInputStream(list.getBytes())));
+      }
+    } catch (GeneralSecurityException unusable) {
+      throw new IllegalArgumentException(
+          "quarkus.tls." + tls.getName() + " cannot be used: " + unusable.getMessage(), unusable);
+    }
+    return lists;
   }
 
   /** Returns the state in use if the given one is another load of the files. */
   Optional<TlsConfiguration> inUseInsteadOf(String name, TlsConfiguration other) {
     return Optional.ofNullable(inUse.get(name))
-        .filter(checked -> checked.getKeyStore() != other.getKeyStore());
+        .filter(
+            checked ->
+                checked.getKeyStore() != other.getKeyStore()
+                    || checked.getTrustStore() != other.getTrustStore());
   }
 
   /**
@@ -110,21 +146,21 @@ class MemberTls {
     return tls;
   }
 
-  /** The certificate that says who this node is. */
-  MemberCertificate certificate(String name, int nodeId) {
-    return ownCertificate(usable(name, nodeId), nodeId).orElseThrow();
-  }
-
-  /** That certificate, followed by its issuers. */
+  /** The certificate that says who this node is, followed by its issuers. */
   List<X509Certificate> chain(String name, int nodeId) {
     TlsConfiguration tls = usable(name, nodeId);
-    X509Certificate own = ownLeaf(tls, nodeId).orElseGet(() -> own(tls).get(0));
+    return PemTls.withIssuer(ownChain(tls, nodeId), x509(certificates(tls.getTrustStore())));
+  }
+
+  private List<X509Certificate> ownChain(TlsConfiguration tls, int nodeId) {
+    return chainOf(tls, ownLeaf(tls, nodeId).orElseGet(() -> own(tls).get(0)));
+  }
+
+  private static List<X509Certificate> chainOf(TlsConfiguration tls, X509Certificate leaf) {
     try {
       KeyStore keys = tls.getKeyStore();
-      Certificate[] chain = keys.getCertificateChain(keys.getCertificateAlias(own));
-      return PemTls.withIssuer(
-          chain == null ? List.of(own) : x509(List.of(chain)),
-          x509(certificates(tls.getTrustStore())));
+      Certificate[] chain = keys.getCertificateChain(keys.getCertificateAlias(leaf));
+      return chain == null ? List.of(leaf) : x509(List.of(chain));
     } catch (KeyStoreException unloaded) {
       throw new IllegalStateException(unloaded);
     }
@@ -172,7 +208,7 @@ class MemberTls {
               name,
               name));
     }
-    if (ownCertificate(tls, nodeId).isEmpty()) {
+    if (ownLeaf(tls, nodeId).isEmpty()) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
@@ -220,10 +256,6 @@ class MemberTls {
 
   private static String description(X509Certificate certificate) {
     return new MemberCertificate(certificate).description();
-  }
-
-  private Optional<MemberCertificate> ownCertificate(TlsConfiguration tls, int nodeId) {
-    return ownLeaf(tls, nodeId).map(MemberCertificate::new);
   }
 
   private Optional<X509Certificate> ownLeaf(TlsConfiguration tls, int nodeId) {

@@ -3,13 +3,9 @@ package io.election.transport.rest.client;
 import io.election.api.internal.PemTls;
 import io.quarkus.tls.TlsConfiguration;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import java.io.ByteArrayInputStream;
 import java.security.cert.CRL;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -39,7 +35,7 @@ final class RegistryTlsContext implements Supplier<SSLContext> {
     this.nodeId = nodeId;
     this.vertx = vertx;
     seen = tls.usable(name, nodeId);
-    content = List.of(tls.certificates(name, nodeId), revocationLists(seen));
+    content = tls.content(name, nodeId);
     context = contextOf(seen, vertx);
   }
 
@@ -48,7 +44,7 @@ final class RegistryTlsContext implements Supplier<SSLContext> {
     TlsConfiguration latest = tls.usable(name, nodeId);
     if (!latest.equals(seen)) {
       seen = latest;
-      List<?> latestContent = List.of(tls.certificates(name, nodeId), revocationLists(latest));
+      List<?> latestContent = tls.content(name, nodeId);
       if (!latestContent.equals(content)) {
         context = contextOf(latest, vertx);
         content = latestContent;
@@ -57,18 +53,9 @@ final class RegistryTlsContext implements Supplier<SSLContext> {
     return context;
   }
 
-  private static List<Buffer> revocationLists(TlsConfiguration configuration) {
-    return configuration.getSSLOptions().getCrlValues();
-  }
-
   private static SSLContext contextOf(TlsConfiguration configuration, Vertx vertx) {
+    List<CRL> revoked = MemberTls.revocations(configuration);
     try {
-      List<CRL> revoked = new ArrayList<>();
-      for (Buffer list : revocationLists(configuration)) {
-        revoked.addAll(
-            CertificateFactory.getInstance("X.509")
-                .generateCRLs(new ByteArrayInputStream(list.getBytes())));
-      }
       return PemTls.context(
           configuration.getKeyStoreOptions().getKeyManagerFactory(vertx).getKeyManagers(),
           new Unrevoked(PeerTlsConfiguration.chain(configuration, vertx), revoked));

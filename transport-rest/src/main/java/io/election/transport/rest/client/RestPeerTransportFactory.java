@@ -1,5 +1,6 @@
 package io.election.transport.rest.client;
 
+import io.election.api.internal.CertificateChoice;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
@@ -11,6 +12,7 @@ import io.election.http.access.TlsFiles;
 import io.election.transport.rest.security.PeerIdentities;
 import io.election.transport.stream.StreamTransport;
 import io.quarkus.tls.CertificateUpdatedEvent;
+import io.quarkus.tls.TlsConfiguration;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
@@ -131,16 +133,22 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
     }
     String name = configuration.get();
     TlsFiles files = new TlsFiles(config, name);
-    watches.add(
-        new TlsFileWatch(
-            files, () -> updates.fire(new CertificateUpdatedEvent(name, tls.reload(name)))));
-    tls.adopt(name, settings.nodeId());
+    int nodeId = settings.nodeId();
+    CertificateChoice<TlsConfiguration> choice =
+        new CertificateChoice<>(() -> identities.members().isOnlyMember(nodeId));
+    watches.add(new TlsFileWatch(files, choice, () -> reload(name)));
+    tls.adopt(name, nodeId, files, choice);
     RestPeerTransport transport = start(settings);
-    CertificateRenewal renewal =
-        new CertificateRenewal(name, settings.nodeId(), tls, transport, !files.paths().isEmpty());
-    renewal.warnIfNotValid();
-    renewals.add(renewal);
+    renewals.add(new CertificateRenewal(name, nodeId, tls, transport, files, choice));
     return transport;
+  }
+
+  private void reload(String name) {
+    try {
+      updates.fire(new CertificateUpdatedEvent(name, tls.reload(name)));
+    } catch (CertificateWaitsException reported) {
+      // The server has the new trust, and the choice has logged why the certificate waits.
+    }
   }
 
   private RestPeerTransport start(TransportSettings settings) {
@@ -155,12 +163,30 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
 
   /**
    * Comes before the HTTP server hears of the update. An exception ends the event, so the server
-   * does not get certificates that this node refuses, also not by {@code reload-period}.
+   * does not get certificates that this node refuses, also not by {@code reload-period}. While a
+   * certificate waits, another event gives the server the present one with the new trust.
    */
   void renew(
       @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) CertificateUpdatedEvent event) {
-    if (!(event.tlsConfiguration() instanceof TlsSnapshot)) {
-      renewals.forEach(renewal -> renewal.readAgain(event.name()));
+    if (event.tlsConfiguration() instanceof TlsSnapshot) {
+      return;
+    }
+    boolean isWaiting = false;
+    for (CertificateRenewal renewal : renewals) {
+      isWaiting |= renewal.readAgain(event.name());
+    }
+    if (isWaiting) {
+      restore(event);
+      throw new CertificateWaitsException(event.name());
+    }
+  }
+
+  private static final class CertificateWaitsException extends IllegalArgumentException {
+
+    private static final long serialVersionUID = 1;
+
+    CertificateWaitsException(String name) {
+      super("other members would refuse the new certificate of quarkus.tls." + name);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.election.transport.rest.client;
 
 import io.election.api.file.Reloading;
+import io.election.api.internal.CertificateChoice;
+import io.election.api.internal.ChoosingParser;
 import io.election.http.access.TlsFiles;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -12,22 +14,22 @@ final class TlsFileWatch implements AutoCloseable {
   /**
    * Checks the files now.
    *
+   * @param choice says when files that wait must be reloaded without a change
    * @param reload puts changed files to use once they have passed the check
    * @throws IllegalArgumentException if they cannot be used now
    */
-  TlsFileWatch(TlsFiles files, Runnable reload) {
+  TlsFileWatch(TlsFiles files, CertificateChoice<?> choice, Runnable reload) {
     // The registry has loaded them at the start.
     AtomicBoolean isChange = new AtomicBoolean();
-    reloading =
-        Reloading.of(
-            files.paths(),
-            content -> {
-              files.check(content);
-              if (isChange.getAndSet(true)) {
-                reload.run();
-              }
-              return files;
-            });
+    Reloading.Parser<TlsFiles> parser =
+        content -> {
+          files.check(content);
+          if (isChange.getAndSet(true)) {
+            reload.run();
+          }
+          return files;
+        };
+    reloading = Reloading.of(files.paths(), new ChoosingParser<>(parser, choice, files.ownPaths()));
   }
 
   @Override

@@ -31,6 +31,17 @@ final class TlsSnapshot extends BaseTlsConfiguration {
     }
   }
 
+  /** Takes the keys and their certificates from one state, and all else from another. */
+  TlsSnapshot(TlsConfiguration keys, TlsConfiguration rest) {
+    name = rest.getName();
+    keyStore = keys.getKeyStore();
+    keyStoreOptions = keys.getKeyStoreOptions();
+    trustStore = rest.getTrustStore();
+    trustStoreOptions = rest.getTrustStoreOptions();
+    sslOptions = new SSLOptions(rest.getSSLOptions()).setKeyCertOptions(keyStoreOptions);
+    isTrustAll = rest.isTrustAll();
+  }
+
   @Override
   public String getName() {
     return name;

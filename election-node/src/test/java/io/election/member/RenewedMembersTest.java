@@ -1,0 +1,155 @@
+package io.election.member;
+
+import static io.election.fixtures.Awaiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.file.Reloading;
+import io.election.api.transport.KnownMembers;
+import io.election.api.transport.MemberTlsFiles;
+import io.election.fixtures.LogLines;
+import io.election.fixtures.certificates.CertificateAuthority;
+import io.election.fixtures.certificates.CertificateAuthority.Identity;
+import io.election.fixtures.certificates.CertificateAuthority.Validity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members in plain Java whose TLS files are replaced while they run. */
+class RenewedMembersTest {
+
+  private final CertificateAuthority authority = new CertificateAuthority("members");
+  private final Identity first = authority.issue("node-1");
+
+  @TempDir private Path directory;
+  @AutoClose private LocalMembers members;
+  @AutoClose private final LogLines log = LogLines.open();
+
+  @BeforeEach
+  void prepare() {
+    members = new LocalMembers(directory);
+    authority.write(directory.resolve("ca.crt"));
+    first.write(directory, "node-1");
+  }
+
+  private MemberTlsFiles files(int id) {
+    return new MemberTlsFiles(
+        directory.resolve("node-" + id + ".crt"),
+        directory.resolve("node-" + id + ".key"),
+        directory.resolve("ca.crt"));
+  }
+
+  private ElectionNode start(int id, String... addresses) {
+    MemberTlsFiles files = files(id);
+    return members.start(
+        members
+            .builder(id, addresses)
+            .tls(files.certificate(), files.privateKey(), files.authorities()));
+  }
+
+  /** The lines that name the certificate of node 1. */
+  private List<String> lines() {
+    String file = files(1).certificate().toString();
+    return log.told().stream()
+        .filter(line -> line.contains(file) && !line.contains("is not the key"))
+        .toList();
+  }
+
+  private Certificate shown() {
+    try (SSLSocket socket =
+        (SSLSocket)
+            CertificateAuthority.context(authority.certificate())
+                .getSocketFactory()
+                .createSocket(InetAddress.getLoopbackAddress(), members.port(1))) {
+      socket.startHandshake();
+      return socket.getSession().getPeerCertificates()[0];
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  @Test
+  void aMemberKeepsItsCertificateUntilTheFilesAreRight() {
+    String[] addresses = {members.address(1), members.address(2)};
+    start(1, addresses);
+
+    authority.issueForServers("node-1").write(directory, "node-1");
+    await("the member reads the files", () -> !lines().isEmpty());
+
+    assertThat(shown()).isEqualTo(first.certificate());
+    authority.issue("node-2").write(directory, "node-2");
+    ElectionNode two = start(2, addresses);
+    await("the members elect", () -> two.monitor().status().leader() != null);
+    assertThat(lines()).singleElement().asString().startsWith("WARNING").contains("clientAuth");
+
+    Identity right = authority.issue("node-1");
+    right.write(directory, "node-1");
+    await("the member adopts the files", () -> shown().equals(right.certificate()));
+  }
+
+  @Test
+  void anOnlyMemberAdoptsItsFilesWithAWarning() {
+    start(1, members.address(1));
+
+    Identity forServers = authority.issueForServers("node-1");
+    forServers.write(directory, "node-1");
+
+    await("the member adopts the files", () -> shown().equals(forServers.certificate()));
+    assertThat(lines()).first().asString().startsWith("WARNING").contains("this node uses it");
+  }
+
+  @Test
+  void unchangedFilesAreAdoptedWhenTheyBecomeValid() {
+    AtomicReference<Instant> adoptedAt = new AtomicReference<>(Instant.MIN);
+    try (Reloading<SSLContext> tls =
+        files(1).open(1, KnownMembers.ANY, chain -> adoptedAt.set(Instant.now()))) {
+      SSLContext before = tls.get();
+      Instant soon = Instant.now().plusSeconds(4);
+      Identity early =
+          authority.issue("CN=node-1", new Validity(soon, soon.plus(Duration.ofDays(1))));
+
+      early.write(directory, "node-1");
+
+      await("the files are adopted", () -> lines().toString().contains("reloaded"));
+      assertThat(tls.get()).isNotSameAs(before);
+      assertThat(adoptedAt.get()).isAfterOrEqualTo(early.certificate().getNotBefore().toInstant());
+    }
+  }
+
+  @Test
+  void newAuthoritiesAreUsedWhileTheCertificateWaits() {
+    AtomicReference<List<X509Certificate>> inUse = new AtomicReference<>();
+    try (Reloading<SSLContext> tls = files(1).open(1, KnownMembers.ANY, inUse::set)) {
+      CertificateAuthority next = new CertificateAuthority("next");
+      Identity renewed = next.issue("node-1");
+      renewed.write(directory, "node-1");
+      await("the certificate is read", () -> !lines().isEmpty());
+      SSLContext before = tls.get();
+      Path authorities = files(1).authorities();
+
+      X509Certificate longer =
+          authority.certify(authority, CertificateAuthority.validFor(Duration.ofDays(99)));
+      CertificateAuthority.writePem(authorities, List.of(longer));
+      await("the trust is read", () -> log.told().contains("INFO reloaded " + authorities));
+
+      assertThat(tls.get()).isNotSameAs(before);
+      assertThat(inUse.get()).containsExactly(first.certificate(), longer);
+      assertThat(lines()).hasSize(1);
+
+      CertificateAuthority.writePem(authorities, List.of(longer, next.certificate()));
+      await("the certificate is adopted", () -> inUse.get().contains(renewed.certificate()));
+    }
+  }
+}
