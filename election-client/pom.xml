@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>election.client</module.name>
-    <medium.tests>LeaderLineTest,ListedMembersTest</medium.tests>
+    <medium.tests>LeaderLineTest,ListedMembersTest,WrongNodeTest</medium.tests>
   </properties>
 
   <dependencies>
@@ -61,6 +61,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <argLine>${short.runs} -Djdk.net.hosts.file=src/test/resources/hosts</argLine>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
       </plugin>

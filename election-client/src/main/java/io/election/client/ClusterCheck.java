@@ -6,11 +6,12 @@ import io.election.client.NodeReply.Unanswered;
 import io.election.client.internal.http.StandIn;
 import java.net.URI;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the node at a learned or remembered address who it is (rules K9, K21). Another cluster may
- * have taken that address over, and would grant the same names.
+ * Asks the node at a learned or remembered address, or behind a member's host name, who it is
+ * (rules K9, K21, K23). Another cluster may have that address, and would grant the same names.
  *
  * @param clusterId null if the client has not read it, as a member's client never does
  * @param first as whom the node is asked first
@@ -24,7 +25,7 @@ record ClusterCheck(
     if (clusterId == null) {
       return;
     }
-    NodeReply reply = ask(route);
+    NodeReply reply = ask(route, status -> !isOfCluster(status));
     if (reply instanceof Answered node && !isOfCluster(node.status())) {
       throw failure("the node belongs to another cluster");
     }
@@ -33,26 +34,52 @@ record ClusterCheck(
     }
   }
 
-  /** Many clusters keep the default id, so the node must also have the host name. */
   void requireAtRemembered(StandIn standIn) throws NodeException {
-    NodeReply reply = ask(Route.to(standIn));
-    String cause = ConnectionFault.UNKNOWN_HOST.words() + ", and the node at its last address ";
-    if (reply instanceof Answered node && !(isOfCluster(node.status()) && hasHost(node.status()))) {
-      throw failure(cause + "has another name or belongs to another cluster");
+    requireMember(
+        Route.to(standIn),
+        ConnectionFault.UNKNOWN_HOST.words() + ", and the node at its last address ");
+  }
+
+  /**
+   * Many clusters keep the default id, so the node must also have the host name.
+   *
+   * @param subject begins the message of a refusal
+   */
+  void requireMember(Route route, String subject) throws NodeException {
+    Predicate<NodeStatus> isStranger = status -> !(isOfCluster(status) && hasHost(status, url));
+    NodeReply reply = ask(route, isStranger);
+    if (reply instanceof Answered node && isStranger.test(node.status())) {
+      throw failure(subject + "has another name or belongs to another cluster");
     }
     if (reply instanceof Unanswered silence && !isLoginRefused(reply)) {
       throw silence.failure();
     }
     // The members' secret opens sessions, but no protected status. Only our nodes accept it.
     if (isLoginRefused(reply) && clusterId != null) {
-      throw failure(cause + "does not show this client its status");
+      throw failure(subject + "does not show this client its status");
     }
   }
 
-  private NodeReply ask(Route route) {
-    NodeReply reply = new NodeClient(url, first, patience, false, route).ask();
+  /** At a member's usual address only the name counts, and a status that cannot be read passes. */
+  void requireAdmitted(Route route, MemberNames names) throws NodeException {
+    NodeReply reply = ask(route, status -> !hasHost(status, url));
+    if (reply instanceof Answered node && !names.admits(url, node.status())) {
+      throw hasAnotherName(url);
+    }
+  }
+
+  static NodeException hasAnotherName(URI url) {
+    return new NodeException(
+        url,
+        NodeException.Problem.NO_ANSWER,
+        "the node there has another name, and may belong to another cluster; check DNS");
+  }
+
+  /** A kept connection to a stranger would outlast the answer of DNS that has led there. */
+  private NodeReply ask(Route route, Predicate<NodeStatus> isStranger) {
+    NodeReply reply = new NodeClient(url, first, patience, true, route).askAndCloseIf(isStranger);
     return isLoginRefused(reply) && first.withholdsLoginAt(url) && !trusted.withholdsLoginAt(url)
-        ? new NodeClient(url, trusted, patience, false, route).ask()
+        ? new NodeClient(url, trusted, patience, true, route).askAndCloseIf(isStranger)
         : reply;
   }
 
@@ -60,7 +87,8 @@ record ClusterCheck(
     return clusterId == null || clusterId.equals(status.clusterId());
   }
 
-  private boolean hasHost(NodeStatus status) {
+  /** Whether the node calls the host of this URL its own. */
+  static boolean hasHost(NodeStatus status, URI url) {
     return status
         .member(status.nodeId())
         .map(NodeStatus.Member::address)

@@ -18,6 +18,9 @@ final class ConnectionFailure {
 
   /** Also tells what answered at another address of the host name, if anything did. */
   static NodeException of(Throwable failure, URI url, NodeAccess access, Duration patience) {
+    if (failure instanceof NotServed && failure.getCause() instanceof NodeException refused) {
+      return refused;
+    }
     String reason = inWords(failure, url, access, patience);
     for (Throwable other : failure.getSuppressed()) {
       if (other instanceof NotServed && other.getCause() instanceof NodeException refused) {

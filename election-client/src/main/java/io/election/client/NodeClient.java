@@ -23,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +105,26 @@ public final class NodeClient {
     }
   }
 
+  /**
+   * The same, and closes the connection after such a status. The client must have been created for
+   * a URL at which another connection may reach another node.
+   */
+  NodeReply askAndCloseIf(Predicate<NodeStatus> isUnwanted) {
+    try {
+      return askForStatus(answer -> hasStatus(answer, isUnwanted)).reply();
+    } catch (NodeException failure) {
+      return new Unanswered(failure);
+    }
+  }
+
+  private static boolean hasStatus(Answer answer, Predicate<NodeStatus> condition) {
+    try {
+      return condition.test(NodeStatus.read(NodeJson.object(answer.body())));
+    } catch (IllegalArgumentException noStatus) {
+      return false;
+    }
+  }
+
   /** A reply, with the engine that it names, and the term and version of its list of members. */
   record Status(Answered reply, String engine, long listTerm, long listVersion) {
 
@@ -119,7 +140,11 @@ public final class NodeClient {
   }
 
   Status askForStatus() throws NodeException {
-    Answer answer = http.exchange("GET", "/election", null, timeout, this::isStatusOfFollower);
+    return askForStatus(this::isStatusOfFollower);
+  }
+
+  private Status askForStatus(Predicate<Answer> endsConnection) throws NodeException {
+    Answer answer = http.exchange("GET", "/election", null, timeout, endsConnection);
     JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, "/election", answer.httpStatus(), json);

@@ -276,7 +276,7 @@ abstract class HostNameContract {
   }
 
   /** A replica that finds an empty server may wait for a ttl or two before it takes a name. */
-  private static void assertFindNoLeader(LoggedProcess... watched) throws InterruptedException {
+  static void assertFindNoLeader(LoggedProcess... watched) throws InterruptedException {
     Thread.sleep(3 * HostNameReplica.TTL.toMillis());
     for (LoggedProcess replica : watched) {
       assertThat(replica.output()).as(replica.report()).endsWith("follows nobody\n");

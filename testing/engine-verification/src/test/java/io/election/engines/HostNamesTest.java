@@ -1,10 +1,14 @@
 package io.election.engines;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.client.NodeClient;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,8 +17,10 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link HostNameContract} on each engine. */
 @Tag("long")
@@ -57,19 +63,154 @@ class HostNamesTest {
     @Override
     int startServer(String name) throws IOException {
       int port = Ports.free();
+      startNode(Files.createDirectory(directory.resolve(name)), name, port);
+      return port;
+    }
+
+    private LoggedProcess startNode(Path home, String name, int port, String... more)
+        throws IOException {
       // A node that finds its own name on loopback shows its status only to localhost.
-      Path noNames = Files.writeString(directory.resolve(name + ".hosts"), "127.0.0.1 localhost\n");
-      closedLater(
-              SingleNode.start(
-                  Files.createDirectory(directory.resolve(name)),
-                  hosts.withPort(name),
+      Path noNames = Files.writeString(home.resolve("hosts"), "127.0.0.1 localhost\n");
+      List<String> options =
+          new ArrayList<>(
+              List.of(
                   "-Djdk.net.hosts.file=" + noNames,
                   "-Dquarkus.http.host=127.0.0.1",
                   "-Dquarkus.http.port=" + port,
                   "-Delection.security.insecure=true",
-                  "-Delection.security.open-steering=true"))
-          .awaitOutput("this node leads");
-      return port;
+                  "-Delection.security.open-steering=true"));
+      options.addAll(List.of(more));
+      Files.deleteIfExists(home.resolve("node.txt"));
+      LoggedProcess node =
+          closedLater(SingleNode.start(home, hosts.withPort(name), options.toArray(String[]::new)));
+      node.awaitOutput("this node leads");
+      return node;
+    }
+
+    @Test
+    void aHolderPassesOverAnotherClusterAtAForgottenAddress() throws Exception {
+      LoggedProcess holder = startHolderThatKnowsTheMembers();
+
+      hosts.resolveTo(1, 2);
+      hosts.vacate();
+      placeUnrelated(2, false);
+      awaitState(holder, "follows nobody");
+      assertFindNoLeader(holder);
+
+      placeOurs(1, false);
+      startStandby(false);
+    }
+
+    @Test
+    void aHolderPassesOverAnotherClusterAtACachedAddress() throws Exception {
+      LoggedProcess holder = startHolderThatKnowsTheMembers();
+
+      hosts.vacate();
+      placeUnrelated(1, false);
+      awaitState(holder, "follows nobody");
+      assertFindNoLeader(holder);
+
+      placeOurs(2, false);
+      hosts.resolveTo(2);
+      awaitState(holder, HostNameReplica.LEADS);
+      startStandby(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster-id=anew", "security.protect-reads=true"})
+    void aHolderFollowsAClusterThatIsFoundedAnew(String setting, @TempDir Path home)
+        throws Exception {
+      LoggedProcess holder = startHolderThatKnowsTheMembers();
+      int port = Ports.free();
+
+      try (LoggedProcess node = startNode(home, PrivateHosts.NAME, port, "-Delection." + setting)) {
+        replaceServer(holder, port);
+
+        awaitState(holder, HostNameReplica.LEADS);
+        node.assertAlive();
+      }
+      assertThat(holder.errors()).doesNotContain("another name");
+    }
+
+    @Test
+    void aHolderFollowsAForcedCluster(@TempDir Path home) throws Exception {
+      int port = Ports.free();
+      LoggedProcess node = startNode(home, PrivateHosts.NAME, port);
+      hosts.place(1, client -> client, port);
+      hosts.resolveTo(1);
+      LoggedProcess holder = start("holder", false);
+      awaitMembers(holder);
+
+      node.kill();
+      awaitState(holder, "follows nobody");
+      LoggedProcess force =
+          java(
+              "-Dnode.id=1",
+              "-Delection.members.1=" + hosts.withPort(PrivateHosts.NAME),
+              "-Delection.data-dir=" + home.resolve("node"),
+              "-jar",
+              Nodes.jar(),
+              "members",
+              "force-new-cluster",
+              "--yes-i-lose-the-other-members");
+      assertThat(force.exitCode()).as(force.report()).isZero();
+
+      try (LoggedProcess forced = startNode(home, PrivateHosts.NAME, port)) {
+        awaitState(holder, HostNameReplica.LEADS);
+        forced.assertAlive();
+      }
+      assertThat(holder.errors()).doesNotContain("another name");
+    }
+
+    @Test
+    void aHolderFollowsASingleNodeWithANewNameInTheEnd(@TempDir Path home) throws Exception {
+      LoggedProcess holder = startHolderThatKnowsTheMembers();
+      int port = Ports.free();
+
+      try (LoggedProcess node = startNode(home, "renamed.test", port)) {
+        replaceServer(holder, port);
+
+        holder.await(() -> holder.errors().contains("follows the node at"));
+        awaitState(holder, HostNameReplica.LEADS);
+        node.assertAlive();
+      }
+    }
+
+    @Test
+    void aHolderKeepsItsNameWhileASingleNodeTakesANewAddress(@TempDir Path home) throws Exception {
+      int port = Ports.free();
+      try (LoggedProcess node = startNode(home, PrivateHosts.NAME, port)) {
+        hosts.place(1, client -> client, port);
+        hosts.resolveTo(1);
+        LoggedProcess holder = start("holder", false);
+        awaitMembers(holder);
+
+        NodeClient.of(URI.create("http://127.0.0.1:" + port))
+            .moveMember(1, hosts.withPort("renamed.test"));
+
+        // The holder reads the list every two ttls.
+        Thread.sleep(3 * HostNameReplica.TTL.toMillis());
+        awaitState(holder, HostNameReplica.LEADS);
+        assertThat(holder.errors()).doesNotContain("another name");
+        node.assertAlive();
+      }
+    }
+
+    private LoggedProcess startHolderThatKnowsTheMembers() throws Exception {
+      LoggedProcess holder = startHolder(false);
+      awaitMembers(holder);
+      return holder;
+    }
+
+    private void awaitMembers(LoggedProcess holder) {
+      awaitState(holder, HostNameReplica.LEADS);
+      holder.await(() -> holder.errors().contains(HostNameReplica.KNOWS_SERVER));
+    }
+
+    private void replaceServer(LoggedProcess holder, int port) throws Exception {
+      hosts.vacate();
+      awaitState(holder, "follows nobody");
+      hosts.place(1, client -> client, port);
     }
 
     @ParameterizedTest
