@@ -315,6 +315,14 @@
       <plugin>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
+        <configuration>
+          <warnIfBuildGoalMissing>false</warnIfBuildGoalMissing>
+          <!-- Dev mode only compiles. Every other build runs these checks. -->
+          <skipPlugins>
+            <skipPlugin>org.apache.maven.plugins:maven-enforcer-plugin</skipPlugin>
+            <skipPlugin>com.diffplug.spotless:spotless-maven-plugin</skipPlugin>
+          </skipPlugins>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

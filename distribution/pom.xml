@@ -22,6 +22,8 @@
     <slow.tests>DashboardFilesTest,LongPartsTest,Metrics*Test,NodeHttpTest,OpenApi*Test</slow.tests>
     <smoke.its>LicensesIT,StoryIT</smoke.its>
     <medium.tests>ModuleDependenciesTest</medium.tests>
+    <!-- For the JVM of `mvn quarkus:dev`, whose start mostly loads classes. -Djvm.args replaces them. -->
+    <jvm.args>-XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.args>
     <vertx.version>4.5.34</vertx.version>
     <!-- Quarkus drops the licence files that lie directly in META-INF. -->
     <licenses.directory>${project.build.outputDirectory}/META-INF/licenses</licenses.directory>

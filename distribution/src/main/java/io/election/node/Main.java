@@ -10,7 +10,8 @@ import java.util.function.BiConsumer;
 @QuarkusMain
 public final class Main {
 
-  private Main() {}
+  /** Quarkus makes this class a bean, and dev mode complains about a private constructor. */
+  Main() {}
 
   /** Exit codes of a node: 0 stopped, 1 could not start, 2 wrong usage, 3 out of memory. */
   public static void main(String... arguments) {

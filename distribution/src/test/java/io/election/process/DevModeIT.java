@@ -6,89 +6,149 @@ import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import io.election.operations.Program;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.awaitility.Awaitility;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code mvn quarkus:dev} in a copy of the project, in which somebody edits the engine. */
+/** {@code mvn quarkus:dev} in a terminal, in a copy of the project. */
 @Tag("long")
 class DevModeIT {
 
-  private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
-  private static final Path EDITED =
-      Path.of("election-engine/src/main/java/io/election/engine/NodeState.java");
+  private static final String ENGINE =
+      "election-engine/src/main/java/io/election/engine/NodeState.java";
+  private static final String SOURCES = "/src/main/java/";
   private static final String REASON = "elected by a majority";
+  private static final String LEADS = "leads in term \\d+: ";
+  private static final int PORT = Ports.consecutive(1).get(0);
 
-  /** Everything is compiled first. */
+  /** The first start compiles everything. */
   private static final Duration PATIENCE = LoggedProcess.PATIENCE.multipliedBy(5);
 
-  @TempDir private Path folder;
+  @TempDir private static Path folder;
 
-  @Test
-  void editedEngineRunsAtTheNextRequest() throws IOException {
-    Program maven = Program.assumeInstalled("mvn");
-    copySources();
-    int port = Ports.consecutive(1).get(0);
-    try (LoggedProcess node =
-        LoggedProcess.start(
-            folder,
-            Map.of(),
-            List.of(
-                maven.path(),
-                "-B",
-                "-ntp",
-                "quarkus:dev",
-                "-Delection.timeout.min=8s",
-                "-Delection.timeout.max=9s",
-                "-Delection.members.1=127.0.0.1:" + port))) {
-      awaitLine(node, "leads in term 1: " + REASON);
+  @BeforeAll
+  static void copySources() throws IOException {
+    ProjectCopy.into(folder);
+  }
 
-      String source = Files.readString(folder.resolve(EDITED));
-      assertThat(source).contains(REASON);
-      Files.writeString(folder.resolve(EDITED), source.replace(REASON, "elected by an edited one"));
-      NodeAnswer.of(port);
+  static IntStream starts() {
+    return IntStream.rangeClosed(1, Integer.getInteger("starts", 1));
+  }
 
-      awaitLine(node, "leads in term 2: elected by an edited one");
+  @ParameterizedTest(name = "start {0}")
+  @MethodSource("starts")
+  void theNodeLeadsWithoutWarningsAndOneCtrlCEndsIt(int start) throws IOException {
+    try (Terminal terminal = startDevMode()) {
+      assertThat(NodeAnswer.get(PORT, "/").body()).containsIgnoringCase("<html");
+      List<String> lines = terminal.text().lines().toList();
+
+      terminal.interrupt();
+
+      assertNoComplaint(terminal);
+      assertThat(lines.subList(lines.size() - 15, lines.size()))
+          .as("the end of start %d", start)
+          .anyMatch(line -> line.contains("the dashboard is at http://127.0.0.1:" + PORT + "/"));
     }
   }
 
-  private static void awaitLine(LoggedProcess node, String line) {
-    Awaitility.await()
-        .atMost(PATIENCE)
-        .failFast("dev mode has ended", () -> !node.isAlive())
-        .until(node::output, output -> output.contains(line));
+  @Test
+  void everyModuleReloadsAndTheKeysRunTheTests() throws IOException {
+    Path engine = folder.resolve(ENGINE);
+    String source = Files.readString(engine);
+    assertThat(source).contains(REASON);
+    List<Path> added = new ArrayList<>();
+    try (Terminal terminal = startDevMode("-Dquarkus.test.include-pattern=.*\\.QuorumTest")) {
+      for (Path directory : onePackageOfEachModule()) {
+        String name = inSources(directory).replace('/', '.');
+        String text = "package " + name + "; final class Added {}";
+        added.add(Files.writeString(directory.resolve("Added.java"), text));
+      }
+      Files.writeString(engine, source.replace(REASON, "elected after an edit"));
+      Patiently.await("a request reloads the engine")
+          .ignoreExceptions()
+          .until(() -> NodeAnswer.of(PORT).isPresent() && terminal.text().contains("an edit"));
+      terminal.awaitText(LEADS + "elected after an edit");
+      assertThat(added)
+          .hasSizeGreaterThan(10)
+          .allSatisfy(file -> assertThat(classOf(file)).exists());
+
+      terminal.type("h");
+      terminal.awaitText("Force restart");
+      terminal.type("r");
+      terminal.awaitText("All \\d+ tests are passing");
+
+      terminal.interrupt();
+      assertNoComplaint(terminal);
+    } finally {
+      Files.writeString(engine, source);
+      for (Path file : added) {
+        Files.delete(file);
+      }
+    }
   }
 
-  private void copySources() throws IOException {
-    Files.walkFileTree(
-        PROJECT,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
-              throws IOException {
-            String name = directory.getFileName().toString();
-            if (name.equals("target") || name.equals("data") || name.equals(".git")) {
-              return FileVisitResult.SKIP_SUBTREE;
-            }
-            Files.createDirectories(folder.resolve(PROJECT.relativize(directory)));
-            return FileVisitResult.CONTINUE;
-          }
+  private static Terminal startDevMode(String... options) {
+    List<String> command = new ArrayList<>();
+    command.add(Program.assumeInstalled("mvn").path());
+    command.add("quarkus:dev");
+    command.add("-Delection.members.1=127.0.0.1:" + PORT);
+    command.addAll(List.of(options));
+    Terminal terminal = new Terminal(folder, command, PATIENCE);
+    try {
+      terminal.awaitText(LEADS + REASON + "|Failed to start quarkus");
+      assertThat(terminal.text()).contains(REASON);
+      terminal.awaitText("Installed features");
+      return terminal;
+    } catch (AssertionError failure) {
+      terminal.close();
+      throw failure;
+    }
+  }
 
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.copy(file, folder.resolve(PROJECT.relativize(file)));
-            return FileVisitResult.CONTINUE;
-          }
-        });
+  private static void assertNoComplaint(Terminal terminal) {
+    assertThat(terminal.text().lines())
+        .filteredOn(line -> line.matches(".*(WARN|ERROR|\\(y/n|unrecommended usage).*"))
+        .isEmpty();
+  }
+
+  /** A module belongs to the node if {@code node.jar} has its classes. */
+  private static List<Path> onePackageOfEachModule() throws IOException {
+    List<Path> packages = new ArrayList<>();
+    try (ZipFile jar = new ZipFile(NodeJar.PATH.toFile());
+        Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(each -> each.toString().contains(SOURCES)).toList()) {
+        String entry = inSources(file).replace(".java", ".class");
+        if (entry.endsWith(".class")
+            && jar.getEntry(entry) != null
+            && packages.stream().noneMatch(known -> moduleOf(known).equals(moduleOf(file)))) {
+          packages.add(file.getParent());
+        }
+      }
+    }
+    return packages;
+  }
+
+  private static Path moduleOf(Path source) {
+    return Path.of(source.toString().substring(0, source.toString().indexOf(SOURCES)));
+  }
+
+  private static String inSources(Path source) {
+    return source.toString().substring(source.toString().indexOf(SOURCES) + SOURCES.length());
+  }
+
+  private static Path classOf(Path source) {
+    String name = inSources(source).replace(".java", ".class");
+    return moduleOf(source).resolve("target/classes").resolve(name);
   }
 }
