@@ -17,23 +17,24 @@ security:
   - certificate: []
 servers:
   - url: /
+# The order is by caller: operators, programs, and last what only the client library and the nodes call.
 tags:
   - name: status
-    description: Who leads, for people, scripts and load balancers.
+    description: "For operators and load balancers: who leads."
   - name: events
-    description: What changes, as server-sent events and as a list.
+    description: "For operators and programs: what changes, as server-sent events and as a list."
   - name: steering
-    description: Hand leadership over; keep a node from standing. A request that is not exactly right changes nothing.
+    description: "For operators: hand leadership over, or keep a node from campaigning. A request that is not exactly right changes nothing."
   - name: members
-    description: Who votes, and how that changes while the cluster runs.
-  - name: elections
-    description: Named elections. Any number of programs stand for any number of names; the leader of the cluster decides, and any other node says where it is.
-  - name: sessions
-    description: How a client library takes part in many named elections at once.
+    description: "For operators: who votes, and how that changes while the cluster runs."
   - name: operations
-    description: Health and metrics, as Quarkus has them.
+    description: "For monitoring: the health checks and metrics of Quarkus."
+  - name: elections
+    description: "For programs: named elections. The leader of the cluster decides them, and any other node says where it is."
+  - name: sessions
+    description: "For client libraries only: take part in many named elections at once."
   - name: peers
-    description: Between the nodes of a cluster, and for nobody else.
+    description: "For the nodes of a cluster only: votes, heartbeats and hand-overs. Do not call these routes."
 
 paths:
   /election:

@@ -1,11 +1,13 @@
 package io.election.node;
 
+import io.election.api.ElectionMonitor;
 import io.election.api.file.TextFile;
 import io.election.api.log.QueuedLogger;
 import io.election.http.access.TlsFiles;
 import io.election.quarkus.MovedDataDirectory;
 import io.election.quarkus.NodeStorage;
 import io.election.quarkus.StartRefused;
+import io.election.quarkus.internal.NodeSummary;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.annotation.Priority;
@@ -20,7 +22,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
-/** Checks the keys of Quarkus that {@code node.jar} depends on, and logs which files it read. */
+/**
+ * Checks the keys of Quarkus that {@code node.jar} depends on, and logs what the node runs with.
+ */
 @Singleton
 class StartChecks {
 
@@ -38,8 +42,10 @@ class StartChecks {
   /** After the node has started, so that a refusal stays the only line. */
   void report(
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
-      Config config) {
-    QueuedLogger.create().log(Level.INFO, filesRead(config));
+      Config config,
+      ElectionMonitor monitor) {
+    QueuedLogger.create().log(Level.INFO, NodeSummary.of(monitor) + whereToConfigure(config));
+    filesRead(config).ifPresent(files -> QueuedLogger.create().log(Level.INFO, files));
     warnings(config).forEach(warning -> QueuedLogger.create().log(Level.WARNING, warning));
   }
 
@@ -93,21 +99,29 @@ class StartChecks {
     }
   }
 
-  static String filesRead(Config config) {
+  private static String whereToConfigure(Config config) {
+    return ConfigurationFiles.readFor(config).isEmpty()
+        ? "; settings can go into " + Path.of(ConfigurationFiles.MAIN_FILE).toAbsolutePath()
+        : "";
+  }
+
+  /** Names the files that the node has read; empty if there are none. */
+  static Optional<String> filesRead(Config config) {
     List<String> settings = ConfigurationFiles.readFor(config);
     List<String> credentials = new ArrayList<>();
     text(config, "election.security.shared-secret-file").ifPresent(credentials::add);
     tlsFiles(config)
         .ifPresent(files -> files.paths().stream().map(Path::toString).forEach(credentials::add));
     text(config, CertificateRoles.KEY).ifPresent(credentials::add);
-    return "node "
-        + text(config, "node.id").orElse("1")
-        + (settings.isEmpty()
-            ? " found no " + Path.of(ConfigurationFiles.MAIN_FILE).toAbsolutePath()
-            : " read its configuration from " + String.join(", ", settings))
-        + (credentials.isEmpty()
-            ? ""
-            : "; it read credentials from " + String.join(", ", credentials));
+    List<String> parts = new ArrayList<>();
+    if (!settings.isEmpty()) {
+      parts.add("read its configuration from " + String.join(", ", settings));
+    }
+    if (!credentials.isEmpty()) {
+      parts.add("read credentials from " + String.join(", ", credentials));
+    }
+    String node = "node " + text(config, "node.id").orElse("1") + " ";
+    return parts.isEmpty() ? Optional.empty() : Optional.of(node + String.join("; it ", parts));
   }
 
   /** Why the members' TLS files cannot be used; empty if they can, or if there are none. */

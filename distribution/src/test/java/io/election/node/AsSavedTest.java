@@ -254,7 +254,7 @@ class AsSavedTest {
     arguments.put("quarkus.config.locations", location + "," + folder);
 
     assertThat(node()).isEqualTo("orders d/node-1 h2 0");
-    assertThat(StartChecks.filesRead(config()))
+    assertThat(StartChecks.filesRead(config()).orElseThrow())
         .isEqualTo(
             "node 1 read its configuration from %s, %s, %s, %s",
             location, inFolder, profile, mainFile);

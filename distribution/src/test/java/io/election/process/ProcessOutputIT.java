@@ -67,8 +67,12 @@ class ProcessOutputIT {
             NodeJar.node(1, ports, "-Dquarkus.log.console.format=ours %s%n"));
 
     try (LoggedProcess node = LoggedProcess.start(directory, Map.of(), command)) {
-      node.await(() -> (node.output() + node.errors()).contains("found no"));
-      assertThat(node.output()).contains("ours node 1 found no");
+      node.await(() -> (node.output() + node.errors()).contains("runs with"));
+      assertThat(node.output())
+          .contains(
+              "ours node 1 runs with members 1=127.0.0.1:",
+              "; heartbeat ",
+              "; settings can go into ");
     }
   }
 
@@ -90,7 +94,7 @@ class ProcessOutputIT {
     command.addAll(NodeJar.command(List.of(), "watch", "--url", url));
 
     try (LoggedProcess node = NodeJar.run(directory, NodeJar.node(1, ports))) {
-      node.awaitOutput("found no");
+      node.awaitOutput("runs with");
       new ClusterObserver(ports).awaitAgreement(List.of(1));
       try (LoggedProcess shell = LoggedProcess.start(directory, Map.of(), command)) {
         shell.await(() -> !descendants(shell, "/tail").isEmpty());

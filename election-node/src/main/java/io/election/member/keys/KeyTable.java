@@ -49,6 +49,8 @@ final class KeyTable {
                   entry("election.timeout.max", "1s"),
                   entry("election.timeout.floor", "30ms"),
                   entry("election.timeout.ceiling", "10s"),
+                  entry("election.circuit-breaker.threshold", "5s"),
+                  entry("election.circuit-breaker.delay", ""),
                   entry("election.schedule.max-clock-skew", "5s"),
                   entry("election.schedule.store", "auto"),
                   entry("election.schedule.history", "true"),

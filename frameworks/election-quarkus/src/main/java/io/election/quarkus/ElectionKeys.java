@@ -225,6 +225,8 @@ public interface ElectionKeys {
   @WithDefault("0")
   ConfigValue tokenFloor();
 
+  CircuitBreaker circuitBreaker();
+
   Schedule schedule();
 
   Named named();
@@ -260,6 +262,26 @@ public interface ElectionKeys {
      */
     @WithDefault("10s")
     ConfigValue ceiling();
+  }
+
+  /** The keys {@code election.circuit-breaker.*}. */
+  interface CircuitBreaker {
+
+    /**
+     * On {@code rest}: how long a peer must refuse every connection before the leader holds back
+     * heartbeats to it.
+     */
+    // Spring: unused
+    @WithDefault("5s")
+    ConfigValue threshold();
+
+    /**
+     * How long the leader then holds back all heartbeats after each refusal, so a returning peer
+     * waits up to that long. By default, and up to 1.5 heartbeat intervals, it holds back every
+     * second one.
+     */
+    // Spring: unused
+    ConfigValue delay();
   }
 
   /** The keys {@code election.schedule.*}. */

@@ -32,6 +32,8 @@ import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenExce
  *       silent peer that one hangs for the whole timeout. So what it holds back then is sent beside
  *       it.
  * </ul>
+ *
+ * <p>{@link OutageBreaker} holds back more heartbeats once the peer has been down for some time.
  */
 final class CallGuard {
 

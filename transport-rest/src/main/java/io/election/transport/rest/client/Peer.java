@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One peer at one address: its connections and its three kinds of call, each guarded on its own.
@@ -63,18 +64,22 @@ final class Peer implements AutoCloseable {
   private final CallGuard handOvers;
   private final CallGuard tables;
   private final CallGuard options;
+  private final OutageBreaker outage;
   private volatile PeerClient client;
 
   /**
    * @param vertx has the event loop on which the peer is called
    * @param guards by what they guard; a peer has the same ones at each of its addresses
+   * @param outage also the same at each of its addresses
    */
   Peer(
       Vertx vertx,
       Member member,
       TransportSettings settings,
       MemberTls tls,
-      Function<String, CallGuard> guards) {
+      Function<String, CallGuard> guards,
+      OutageBreaker outage) {
+    this.outage = outage;
     this.vertx = vertx;
     this.member = member;
     this.host = PeerClient.hostOf(vertx, member);
@@ -137,7 +142,7 @@ final class Peer implements AutoCloseable {
     signatures.sign("", NO_BODY);
     return options
         .call(result -> client.options(path(NOTHING), result).map(answer -> nothing))
-        .whenComplete((response, failure) -> preVotes.callEnded(failure));
+        .whenComplete((response, failure) -> callEnded(failure));
   }
 
   CompletionStage<PeerResponse> send(PeerRequest request) {
@@ -150,11 +155,14 @@ final class Peer implements AutoCloseable {
       return call(votes, "/request-vote", PeerMessages.write(vote), PeerMessages::readVoteResponse);
     }
     if (request instanceof HeartbeatRequest heartbeat) {
-      return call(
-          heartbeats,
-          "/append-entries",
-          PeerMessages.write(heartbeat),
-          PeerMessages::readHeartbeatResponse);
+      return outage.call(
+          member.address(),
+          () ->
+              call(
+                  heartbeats,
+                  "/append-entries",
+                  PeerMessages.write(heartbeat),
+                  PeerMessages::readHeartbeatResponse));
     }
     if (request instanceof TableRequest part) {
       return call(
@@ -181,7 +189,14 @@ final class Peer implements AutoCloseable {
                     (answer, signature) -> read(path(endpoint), answer, signature, reader),
                     true,
                     result))
-        .whenComplete((response, failure) -> preVotes.callEnded(failure));
+        .whenComplete((response, failure) -> callEnded(failure));
+  }
+
+  private void callEnded(@Nullable Throwable failure) {
+    preVotes.callEnded(failure);
+    if (failure == null) {
+      outage.endOutage();
+    }
   }
 
   /** Sends the digest of this node's logins. The result is empty if the peer cannot compare it. */

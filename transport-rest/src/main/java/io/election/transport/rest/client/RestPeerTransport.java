@@ -46,6 +46,8 @@ final class RestPeerTransport implements PeerTransport {
   /** By what they guard. Their measures are kept by that, too, so there is one of each. */
   private final Map<String, CallGuard> guards = new ConcurrentHashMap<>();
 
+  private final Map<Integer, OutageBreaker> outages = new ConcurrentHashMap<>();
+  private final OutageSettings outageSettings;
   private final BequestKeeper bequests;
   private volatile List<Member> members;
   private volatile boolean isPrepared;
@@ -64,7 +66,13 @@ final class RestPeerTransport implements PeerTransport {
   /**
    * @param vertx has the event loop on which peers are called; it is closed with this
    */
-  RestPeerTransport(Vertx vertx, TransportSettings settings, MemberTls tls, LoginDigest logins) {
+  RestPeerTransport(
+      Vertx vertx,
+      TransportSettings settings,
+      MemberTls tls,
+      LoginDigest logins,
+      OutageSettings outageSettings) {
+    this.outageSettings = outageSettings;
     this.vertx = vertx;
     this.settings = settings;
     this.tls = tls;
@@ -86,7 +94,16 @@ final class RestPeerTransport implements PeerTransport {
         member,
         settings,
         tls,
-        guarded -> guards.computeIfAbsent(guarded, name -> new CallGuard(name, settings)));
+        guarded -> guards.computeIfAbsent(guarded, name -> new CallGuard(name, settings)),
+        outages.computeIfAbsent(member.id(), this::outageBreaker));
+  }
+
+  private OutageBreaker outageBreaker(int member) {
+    return new OutageBreaker(
+        "peer " + member + " outage",
+        outageSettings,
+        settings.heartbeatInterval(),
+        System::nanoTime);
   }
 
   /** Who sends is not held up by making the client of a member that is new, or has moved. */

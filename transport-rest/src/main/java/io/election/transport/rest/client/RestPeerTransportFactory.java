@@ -154,7 +154,7 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   private RestPeerTransport start(TransportSettings settings) {
     Vertx vertx = eventLoop.start();
     try {
-      return new RestPeerTransport(vertx, settings, tls, logins);
+      return new RestPeerTransport(vertx, settings, tls, logins, OutageSettings.read(config));
     } catch (IllegalArgumentException refused) {
       vertx.close();
       throw refused;

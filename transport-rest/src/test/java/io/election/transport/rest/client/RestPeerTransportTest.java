@@ -18,6 +18,7 @@ import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.TransportSettings;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
+import io.election.fixtures.servers.Ports;
 import io.election.http.access.LoginDigest;
 import io.election.transport.rest.Nodes;
 import io.election.transport.rest.server.RecordingHandler;
@@ -26,6 +27,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
 import jakarta.inject.Inject;
+import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
@@ -169,11 +171,40 @@ class RestPeerTransportTest extends RestPeerFixture {
   void soItDoesWhenItsEventLoopHasEnded() throws Exception {
     Vertx vertx = new PeerEventLoop().start();
     TransportSettings settings = settings(NEVER, NEVER, PeerSecurity.NONE, server.asMember(2));
-    transport = new RestPeerTransport(vertx, settings, tls, logins);
+    transport = new RestPeerTransport(vertx, settings, tls, logins, OutageSettings.DEFAULT);
     transport.close();
     ((VertxInternal) vertx).getEventLoopGroup().terminationFuture().sync();
 
     assertThat(failureOf(heartbeatTo(server))).isNotInstanceOf(RejectedExecutionException.class);
+  }
+
+  @Test
+  void aPeerThatAnswersAnyCallAfterAnOutageGetsTheNextHeartbeat() throws Exception {
+    Member peer = new Member(2, "127.0.0.1", Ports.free());
+    transport =
+        new RestPeerTransport(
+            new PeerEventLoop().start(),
+            settings(NEVER, NEVER, PeerSecurity.NONE, peer),
+            tls,
+            logins,
+            new OutageSettings(Duration.ZERO, Duration.ofHours(1)));
+    for (int i = 0; i < 2; i++) {
+      assertThat(failureOf(transport.send(peer, HEARTBEAT))).isInstanceOf(ConnectException.class);
+    }
+    assertThat(failureOf(transport.send(peer, HEARTBEAT)))
+        .isInstanceOf(RejectedExecutionException.class)
+        .hasMessageContaining("peer 2 outage");
+
+    try (LoopbackServer returned = LoopbackServer.startOn(peer.port())) {
+      CompletableFuture<PeerResponse> order =
+          transport.send(peer, TIMEOUT_NOW).toCompletableFuture();
+      returned.nextCall().answer(200, "application/json", YES);
+      order.get();
+
+      CompletableFuture<PeerResponse> answer = heartbeatTo(returned);
+      returned.nextCall().answer(200, "application/json", YES);
+      assertThat(answer.get()).isEqualTo(YES_VALUE);
+    }
   }
 
   @Test

@@ -93,6 +93,8 @@ interface EditorKeys {
   @WithDefault("0")
   String tokenFloor();
 
+  CircuitBreaker circuitBreaker();
+
   Schedule schedule();
 
   Named named();
@@ -120,6 +122,14 @@ interface EditorKeys {
 
     @WithDefault("10s")
     String ceiling();
+  }
+
+  interface CircuitBreaker {
+
+    @WithDefault("5s")
+    String threshold();
+
+    Optional<String> delay();
   }
 
   interface Schedule {
