@@ -5,6 +5,7 @@ import io.election.engine.loop.Container;
 import io.election.framework.calls.OuterTransactions;
 import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.Arc;
+import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.ManagedContext;
 import io.quarkus.runtime.BlockingOperationControl;
 import io.quarkus.runtime.LaunchMode;
@@ -32,8 +33,10 @@ class ApplicationContainer implements Container, DrainRemedy {
 
   @Override
   public void run(Runnable work) {
-    ManagedContext request = Arc.container().requestContext();
-    if (request.isActive()) {
+    // After a failed start, the stop outlasts the container, and listeners must still hear of it.
+    ArcContainer beans = Arc.container();
+    ManagedContext request = beans != null && beans.isRunning() ? beans.requestContext() : null;
+    if (request == null || request.isActive()) {
       work.run();
       return;
     }

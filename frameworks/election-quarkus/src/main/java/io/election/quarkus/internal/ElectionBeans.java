@@ -8,6 +8,7 @@ import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
+import io.election.api.thread.DaemonThreads;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.IgnoredWaits;
@@ -59,6 +60,7 @@ public class ElectionBeans {
   private final Instance<TestKit.Scheduler> fakeScheduler;
   private final Queue<Consumer<UsedElections>> waiting = new ArrayDeque<>();
   private @Nullable JobGuards guards;
+  private volatile @Nullable CodeScheduler inCode;
   private volatile boolean hasStopped;
 
   ElectionBeans(
@@ -179,7 +181,9 @@ public class ElectionBeans {
 
   /** See {@link ApplicationElections#scheduler}. */
   public CodeScheduler scheduler(Settings settings, JobGuards jobs, SchedulerHost host) {
-    return application.scheduler(settings, jobs, host);
+    CodeScheduler made = application.scheduler(settings, jobs, host);
+    inCode = made;
+    return made;
   }
 
   /** Like {@link #election}, for a name that need not stand in any annotation. */
@@ -231,7 +235,27 @@ public class ElectionBeans {
     application.stop();
   }
 
-  /** Returns whether {@link #stop} was called. */
+  /**
+   * Stops like an ordinary shutdown, but on a daemon thread, and returns at once. That thread looks
+   * up no bean, so the container may close meanwhile.
+   */
+  public void stopInBackground() {
+    hasStopped = true;
+    DaemonThreads.named("election-failed-start", this::stopWithJobs).start();
+  }
+
+  private void stopWithJobs() {
+    stop();
+    interruptCalls();
+    Optional.ofNullable(inCode).ifPresent(CodeScheduler::stop);
+    existingJobs().ifPresent(JobGuards::close);
+  }
+
+  private synchronized Optional<JobGuards> existingJobs() {
+    return Optional.ofNullable(guards);
+  }
+
+  /** Returns whether a stop has begun to release the leases. */
   public boolean hasStopped() {
     return hasStopped;
   }

@@ -16,10 +16,11 @@ public class ElectionRecorder {
 
   /** See {@link FailedStart}. Quarkus runs such tasks in the reverse order of their addition. */
   public void stopAfterFailedStart(ShutdownContext shutdown) {
-    // A packaged application exits instead, which a drain would delay.
-    if (LaunchMode.current() != LaunchMode.NORMAL) {
-      shutdown.addShutdownTask(FailedStart::stop);
-    }
+    // A packaged application usually exits, and a drain must not delay that.
+    shutdown.addShutdownTask(
+        LaunchMode.current() == LaunchMode.NORMAL
+            ? FailedStart::stopInBackground
+            : FailedStart::stop);
   }
 
   /** See {@link ElectionUses}. */
