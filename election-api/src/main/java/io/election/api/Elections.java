@@ -21,7 +21,7 @@ public interface Elections {
    *
    * @param name such as {@code billing} or {@code shards/17}
    * @throws IllegalArgumentException if no election can have that name
-   * @throws IllegalStateException if the application stops
+   * @throws IllegalStateException if the application stops, or if the name is {@link Exclusive}
    */
   Election election(String name);
 

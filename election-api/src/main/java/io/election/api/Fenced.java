@@ -7,18 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Fences each transaction that the framework manages on the thread of a {@link LeaderOnly} call.
- * Once a successor has begun <em>fenced</em> work, the transaction rolls back instead of
- * committing, and the call throws {@link NotLeaderException} or the container's rollback exception.
- * Until then it commits, even if another replica leads.
+ * Fences each transaction that the framework manages on the thread of a {@link LeaderOnly} or
+ * {@link Exclusive} call. Once a successor has begun <em>fenced</em> work, the transaction rolls
+ * back instead of committing, and the call throws {@link NotLeaderException} or the container's
+ * rollback exception. Until then it commits, even if another replica leads.
  *
  * <p>The run of a job with a record has a lease of its own. While that lease holds, the run commits
  * even after a change of leader, so the new leader's calls may overlap it. It rolls back once a
  * leader has abandoned the run.
  *
  * <p>Writes in auto-commit mode, on other threads and to other data sources are not covered, and
- * neither is JTA in Spring Boot. An application does not start if the method lacks {@link
- * LeaderOnly}, or cannot be fenced.
+ * neither is JTA in Spring Boot. An application does not start if the method has neither
+ * annotation, or cannot be fenced.
  */
 // A new element of LeaderOnly would break the hashCode of every compiled AnnotationLiteral.
 @Documented

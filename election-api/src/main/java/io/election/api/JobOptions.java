@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Changes the defaults of a scheduled {@link LeaderOnly} method. The options need a job store.
- * Texts may contain expressions, like the name of the election. A wrong value fails the start.
+ * Changes the defaults of a scheduled {@link LeaderOnly} or {@link Exclusive} method. The options
+ * need a job store. Texts may contain expressions, like the name of the election. A wrong value
+ * fails the start.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

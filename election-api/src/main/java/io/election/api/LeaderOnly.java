@@ -20,7 +20,8 @@ import java.lang.annotation.Target;
  *       consumers that would lose a skipped message are refused. See {@link ReceivesBroadcast}.
  *   <li>With {@code election.campaign=on-demand}, a {@linkplain #value name} is a lock. A call runs
  *       on the replica that makes it, and the calls and runs of one name do not overlap. See {@link
- *       WaitAtMost}. A listener, or a job without a job store, ends the lock of its name.
+ *       WaitAtMost}. Some uses of the name, such as a listener, end that lock, so prefer {@link
+ *       Exclusive}.
  * </ul>
  *
  * <p>A follower skips a call. So a method must return {@code void} or a {@code

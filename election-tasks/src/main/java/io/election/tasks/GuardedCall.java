@@ -2,8 +2,10 @@ package io.election.tasks;
 
 import io.election.api.Election;
 import io.election.api.Fence;
+import io.election.api.Leader;
 import io.election.api.LeaderCall;
 import io.election.api.Leadership;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.JobRecord.Outcome;
@@ -120,6 +122,19 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
         new CallLease.OfDelivery(
             new CallLease.OfLeader(election, election.leadership().orElse(latest)));
     return direct(election, description, null, () -> lease);
+  }
+
+  /** Begins a call that does not run, and is never skipped. It has to be ended. */
+  public static GuardedCall refused(String description, String cause, Reason reason) {
+    CallDenial denial = CallDenial.of(description, cause, reason);
+    return direct(null, description, null, () -> new CallLease.None(denial, false));
+  }
+
+  /** The same for a call that finds its lock busy, and may be skipped unless it is inner work. */
+  public static GuardedCall busy(String description, String cause, @Nullable Leader holder) {
+    CallDenial denial = CallDenial.busy(description, cause, holder);
+    boolean hasCaller = CallNesting.hasCaller();
+    return direct(null, description, null, () -> new CallLease.None(denial, hasCaller));
   }
 
   /** Begins the call of a firing that has no record. */

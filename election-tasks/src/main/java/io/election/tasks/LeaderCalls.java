@@ -25,6 +25,11 @@ public final class LeaderCalls {
     default @Nullable NameLock nameLock() {
       return null;
     }
+
+    /** Returns whether its name is {@link io.election.api.Exclusive}. */
+    default boolean isExclusive() {
+      return false;
+    }
   }
 
   private static final long FIRST_DECISION_NANOS = TimeUnit.SECONDS.toNanos(3);

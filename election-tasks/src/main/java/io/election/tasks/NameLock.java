@@ -68,6 +68,11 @@ public final class NameLock {
     return lock == null || lock.campaign.isKept() ? null : lock;
   }
 
+  /** O13: returns whether the work of an election runs under its lock, or not at all. */
+  public static boolean isExclusive(@Nullable Election election) {
+    return election instanceof LeaderCalls.Awaited ours && ours.isExclusive();
+  }
+
   /** Returns the lock that the name's jobs join. */
   public RunLock runs() {
     return runs;

@@ -188,7 +188,7 @@ class CdiCombinationsTest extends CombinationContract {
     application =
         deployments.start(
             beans,
-            KEYS.entrySet().stream()
+            keys().entrySet().stream()
                 .map(key -> key.getKey() + "=" + key.getValue())
                 .toArray(String[]::new));
     whenServing.run();

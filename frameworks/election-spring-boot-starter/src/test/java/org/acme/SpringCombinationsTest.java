@@ -276,7 +276,7 @@ class SpringCombinationsTest extends CombinationContract {
     beans.addAll(lanes());
     contexts.start(
         beans,
-        Stream.concat(KEYS.entrySet().stream(), Stream.of(Map.entry("database", url())))
+        Stream.concat(keys().entrySet().stream(), Stream.of(Map.entry("database", url())))
             .map(key -> key.getKey() + "=" + key.getValue())
             .toArray(String[]::new));
   }

@@ -1,6 +1,7 @@
 package io.election.api.internal;
 
 import io.election.api.Election;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Lets a framework follow a name in an annotation when the application leaves and enters it. */
@@ -19,4 +20,13 @@ public interface ReenterableElections {
    * when the name is left.
    */
   Election pin(String name);
+
+  /**
+   * Makes a name a lock that never gets a lasting leader. It may be repeated.
+   *
+   * @return why the name cannot be such a lock, with the remedy; empty if it is one now
+   */
+  default Optional<String> makeExclusive(String name) {
+    return Optional.empty();
+  }
 }

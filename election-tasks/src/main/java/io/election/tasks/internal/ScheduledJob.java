@@ -73,6 +73,10 @@ public final class ScheduledJob implements AutoCloseable {
   private volatile Registration subscription = () -> {};
   private volatile boolean isClosed;
   private volatile boolean isDriven;
+
+  /** Why the job cannot run under its exclusive name. */
+  private volatile Optional<String> lockProblem = Optional.empty();
+
   private volatile @Nullable Election election;
   private volatile @Nullable JobDriver driver;
   private volatile @Nullable FenceStore usedFences;
@@ -219,7 +223,7 @@ public final class ScheduledJob implements AutoCloseable {
 
   /** See {@link JobMachine#problem}. */
   public Optional<String> problem() {
-    return ask(JobMachine::problem);
+    return lockProblem.or(() -> ask(JobMachine::problem));
   }
 
   /** See {@link JobMachine#hasExpired}. */
@@ -300,6 +304,10 @@ public final class ScheduledJob implements AutoCloseable {
     election = deciding;
     // First, since the store is known once the lock is.
     NameLock named = lockOnDemand(deciding);
+    if (NameLock.isExclusive(deciding)) {
+      bindExclusively(deciding, named != null);
+      return;
+    }
     bindRecords(deciding);
     if (named != null && !isClosed) {
       ask(job -> job.lastingUse(spec))
@@ -314,8 +322,30 @@ public final class ScheduledJob implements AutoCloseable {
                           + id
                           + " "
                           + reason
-                          + "; it has one lasting leader, and is no lock for direct calls",
+                          + "; it has one lasting leader, and is no lock for direct calls, so its work can overlap; give that job another name, and use @Exclusive for a lock that stays one",
                       null));
+    }
+  }
+
+  /** O13: a job that would need a lasting leader gets no driver, so it never asks for its name. */
+  private void bindExclusively(Election deciding, boolean hasLock) {
+    tell(JobMachine::requireStore);
+    JobRecords records = set.records.apply(deciding).orElse(null);
+    if (records == null || (!hasLock && records.driver().isEmpty())) {
+      return;
+    }
+    Optional<String> unfit = JobMachine.unfitForLock(declared, records.driver().isPresent());
+    if (unfit.isEmpty()) {
+      connect(records.driver().orElseThrow(), records.defaultElection());
+    }
+    Optional<String> problem =
+        unfit.or(
+            () ->
+                ask(JobMachine::refusal)
+                    .map(cause -> "does not run, since it has no job store: " + cause));
+    if (!problem.equals(lockProblem) && !isClosed) {
+      lockProblem = problem;
+      problem.ifPresent(text -> set.platform.log(Level.ERROR, "job " + id + " " + text, null));
     }
   }
 
@@ -543,7 +573,9 @@ public final class ScheduledJob implements AutoCloseable {
     if (deciding != null && !isClosed) {
       NameLock named = lockOnDemand(deciding);
       lock.use(named == null ? null : named.runs(), onTurn);
-      Leadership leadership = deciding.leadership().orElse(null);
+      // O13: other work may hold the name, and this job has not joined its lock.
+      boolean isBarred = NameLock.isExclusive(deciding) && (named == null || driver == null);
+      Leadership leadership = isBarred ? null : deciding.leadership().orElse(null);
       if (leadership != null) {
         latest = leadership;
         token = leadership.term();

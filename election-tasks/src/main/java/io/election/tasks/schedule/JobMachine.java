@@ -74,6 +74,7 @@ public final class JobMachine {
   private long reservedToken = CronJob.NO_TOKEN;
   private long reservedUntilNanos;
   private boolean isReserved;
+  private boolean requiresStore;
   private boolean isStopping;
   private boolean isClosed;
   private boolean hasLackedLeader;
@@ -94,6 +95,7 @@ public final class JobMachine {
       JobTime start) {
     this.schedule = schedule;
     this.settings = settings;
+    this.requiresStore = settings.requiresStore();
     this.method = method;
     this.events = events;
     this.now = start;
@@ -132,7 +134,7 @@ public final class JobMachine {
   /** J19: a new leader asks the store again, since it may hold a pause or a claim by now. */
   public boolean usesRecord() {
     return recorded != null
-        && (refusal == null || settings.requiresStore() || (leads() && refusal.token() != token));
+        && (refusal == null || requiresStore || (leads() && refusal.token() != token));
   }
 
   /** Returns whether rules J1 to J3 decide the firings. */
@@ -342,6 +344,33 @@ public final class JobMachine {
         : OnDemandPolicy.lastingUse(spec);
   }
 
+  /** O13: returns why a job cannot run under a lock, as the end of a sentence about it. */
+  public static Optional<String> unfitForLock(JobSpec spec, boolean hasStore) {
+    String change =
+        spec.firesOnDemand()
+            ? "give it a cron expression or an interval of at least a second, without overlap or runOnLeadership"
+            : "put a @Schedule on a public method without parameters, of an EJB with a no-interface view";
+    return OnDemandPolicy.lastingUse(spec)
+        .map(use -> "it " + use + ", which needs a lasting leader; " + change)
+        .or(
+            () ->
+                hasStore
+                    ? Optional.empty()
+                    : Optional.of("it has no job store; set election.schedule.store=jdbc"))
+        .map(
+            reason ->
+                "cannot run under the lock "
+                    + spec.election()
+                    + ": "
+                    + reason
+                    + ", or make it @LeaderOnly with another name");
+  }
+
+  /** O13: the job never runs without its record from now on. */
+  public void requireStore() {
+    requiresStore = true;
+  }
+
   /** Decides anew whether the job needs its name. To be called at each look of the driver. */
   public void reviewNeed() {
     if (method.isOnDemand()) {
@@ -359,7 +388,7 @@ public final class JobMachine {
   private RunLock.Need need() {
     if (holdNanos() > 0 && !recorded().isLost()) {
       return RunLock.Need.NAME;
-    } else if (isClosed || isStopping || (refusal != null && settings.requiresStore())) {
+    } else if (isClosed || isStopping || (refusal != null && requiresStore)) {
       return RunLock.Need.NONE;
     }
     // J19: only a leader learns whether the refusal concerns its own record.
@@ -572,9 +601,7 @@ public final class JobMachine {
   public Optional<String> problem() {
     return refusal == null
         ? problem
-        : refusal()
-            .filter(cause -> settings.requiresStore())
-            .map(cause -> "has no job store: " + cause);
+        : refusal().filter(cause -> requiresStore).map(cause -> "has no job store: " + cause);
   }
 
   /** Returns why the store may not be created. */

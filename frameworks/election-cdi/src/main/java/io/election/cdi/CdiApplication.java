@@ -23,6 +23,7 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.ExclusiveNames;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobDeclaration;
@@ -43,6 +44,7 @@ import jakarta.enterprise.inject.spi.InterceptionType;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +118,7 @@ final class CdiApplication {
     found.problems(keys).forEach(problems::add);
     for (Map.Entry<String, String> name : found.names().entrySet()) {
       try {
-        expanded(name.getKey());
+        addUses(name.getKey());
       } catch (IllegalArgumentException unusable) {
         problems.add(
             name.getValue()
@@ -131,10 +133,9 @@ final class CdiApplication {
         .filter(use -> !isIntercepted(use))
         .map(
             use ->
-                LeaderOnlyRules.refusal(
-                    use.description(),
+                use.refusal(
                     "the container has not enabled the interceptor, so it would run on every replica; see whether an extension vetoes "
-                        + GuardInterceptor.class.getName()))
+                        + use.interceptor().getName()))
         .forEach(problems::add);
     for (GuardedUse use : uses.values().stream().flatMap(List::stream).toList()) {
       if (use.isScheduled()) {
@@ -145,6 +146,25 @@ final class CdiApplication {
       }
     }
     return problems;
+  }
+
+  /** O13: notes the uses of a name before any bean exists. */
+  private void addUses(String written) {
+    String name = expanded(written);
+    found
+        .lastingUse(written)
+        .ifPresent(place -> application.exclusiveNames().addLasting(name, place));
+    uses.values().stream()
+        .flatMap(List::stream)
+        .filter(use -> use.guard().name().equals(written))
+        .sorted(Comparator.comparing(GuardedUse::description))
+        .forEach(this::addGuarded);
+  }
+
+  private void addGuarded(GuardedUse use) {
+    application
+        .exclusiveNames()
+        .addGuarded(expanded(use.guard().name()), use.guard().isExclusive(), use.description());
   }
 
   private JobSpec declaration(
@@ -163,8 +183,8 @@ final class CdiApplication {
   }
 
   private boolean isIntercepted(GuardedUse use) {
-    return beans.resolveInterceptors(InterceptionType.AROUND_INVOKE, use.annotation()).stream()
-        .anyMatch(interceptor -> interceptor.getBeanClass() == GuardInterceptor.class);
+    return beans.resolveInterceptors(InterceptionType.AROUND_INVOKE, use.binding()).stream()
+        .anyMatch(interceptor -> interceptor.getBeanClass() == use.interceptor());
   }
 
   private String expanded(String written) {
@@ -182,8 +202,11 @@ final class CdiApplication {
     if (found.hasOwn(written)) {
       return beans.createInstance().select(Election.class, NamedLiteral.of(written)).get();
     }
-    Elections all = found.hasOwn(Elections.class) ? bean(Elections.class) : runtime().elections();
-    return application.declared(all, expanded(written));
+    return application.declared(elections(), expanded(written));
+  }
+
+  private Elections elections() {
+    return found.hasOwn(Elections.class) ? bean(Elections.class) : runtime().elections();
   }
 
   private ElectionAdmin admin() {
@@ -257,7 +280,9 @@ final class CdiApplication {
     String id = use.bean().getName() + " " + use.method();
     MethodGuard guard = guardsByMethod.get(id);
     if (guard == null) {
-      String written = use.annotation().value();
+      // A servlet is not discovered, so its lock may be new.
+      addGuarded(use);
+      String written = use.guard().name();
       Election election = election(written);
       LeaderOnlyMethod method =
           application.guard(
@@ -305,7 +330,7 @@ final class CdiApplication {
     JobSpec job =
         declaration(
             use,
-            expanded(use.annotation().value()),
+            expanded(use.guard().name()),
             (isOverloaded ? Arrays.toString(use.method().getParameterTypes()) : "")
                 + (number == 1 ? "" : number),
             schedule);
@@ -376,6 +401,7 @@ final class CdiApplication {
       return false;
     }
     try {
+      checkLocks();
       publishEvents("");
       if (found.usesDefault()) {
         Candidacy.use(election(""));
@@ -394,10 +420,7 @@ final class CdiApplication {
       uses.values().forEach(all -> all.forEach(use -> refusals.attempt(() -> guard(use))));
       refusals.throwAny();
       application.checkCampaign(
-          uses.values().stream()
-              .flatMap(List::stream)
-              .map(use -> use.annotation().value())
-              .toList());
+          uses.values().stream().flatMap(List::stream).map(use -> use.guard().name()).toList());
       jobs().start();
       suspension.start();
       scheduler().start();
@@ -409,6 +432,22 @@ final class CdiApplication {
       stop();
       throw refused;
     }
+  }
+
+  private void checkLocks() {
+    ExclusiveNames locks = application.exclusiveNames();
+    RefusedMethods refusals = new RefusedMethods();
+    uses.values().stream()
+        .flatMap(List::stream)
+        .filter(use -> use.isScheduled() && locks.contains(expanded(use.guard().name())))
+        // Making the guard declares its jobs.
+        .forEach(use -> refusals.attempt(() -> guard(use)));
+    application.checkLocks(
+        Settings.unchecked(keys),
+        name -> application.declared(elections(), name),
+        List.of(),
+        refusals);
+    refusals.throwAny();
   }
 
   private void publishEvents(String written) {

@@ -4,11 +4,11 @@ import static io.election.framework.calls.MessageRules.supertypes;
 
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
-import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.Guard;
 import io.election.framework.jobs.JobDeclaration;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
@@ -36,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** Refuses the uses of {@link LeaderOnly} that a CDI container would silently get wrong. */
+/** Refuses the guarded methods that a CDI container would silently get wrong. */
 final class CdiRules {
 
   static final LeaderOnlyRules SHARED =
@@ -56,7 +56,8 @@ final class CdiRules {
     List<String> problems = new ArrayList<>();
     for (GuardedUse use : uses) {
       reason(use)
-          .map(reason -> LeaderOnlyRules.refusal(use.description(), reason))
+          .map(use::refusal)
+          .or(() -> SHARED.problemOfLock(use.bean(), use.method(), use.guard()))
           .or(() -> SHARED.problem(use.bean(), use.method(), use.onFollower()))
           .ifPresent(problems::add);
     }
@@ -69,7 +70,8 @@ final class CdiRules {
         .map(
             method ->
                 LeaderOnlyRules.refusal(
-                    LeaderOnlyRules.describe(method.getDeclaringClass(), method),
+                    method.getDeclaringClass(),
+                    method,
                     "an implementation does not inherit the annotation; annotate the method in "
                         + bean.getName()))
         .forEach(problems::add);
@@ -102,7 +104,7 @@ final class CdiRules {
       return List.of();
     }
     Map<Method, String> elections = new HashMap<>();
-    uses.forEach(use -> elections.put(use.method(), use.annotation().value()));
+    uses.forEach(use -> elections.put(use.method(), use.guard().name()));
     List<Method> callbacks =
         type.getMethods().stream()
             .filter(GuardedUse::isCalledByContainer)
@@ -140,7 +142,9 @@ final class CdiRules {
       return Optional.of(
           "its timer is persistent, so it may fire on one replica only, which need not lead; write @Schedule(persistent = false)");
     }
-    if (use.hasRunAt() && use.annotation().onFollower() == OnFollower.THROW) {
+    if (use.hasRunAt()
+        && !use.guard().isExclusive()
+        && use.guard().onFollower() == OnFollower.THROW) {
       return Optional.of(
           "an exception on a follower would end its runAt schedule for good; remove onFollower = THROW");
     }
@@ -180,18 +184,18 @@ final class CdiRules {
         ? Optional.empty()
         : supertypes(product)
             .flatMap(CdiRules::annotatedMethods)
-            .map(method -> LeaderOnlyRules.describe(product, method))
-            .min(Comparator.naturalOrder())
+            .min(Comparator.comparing(method -> LeaderOnlyRules.describe(product, method)))
             .map(
                 method ->
                     LeaderOnlyRules.refusal(
+                        product,
                         method,
                         LeaderOnlyRules.describe(producer.getDeclaringClass(), producer)
                             + " produces its object, and products are not intercepted; make the class a bean, or use an InterceptionFactory"));
   }
 
   private static Stream<Method> annotatedMethods(Class<?> type) {
-    return annotatedMethods(type, LeaderOnly.class);
+    return Guard.TYPES.stream().flatMap(kind -> annotatedMethods(type, kind));
   }
 
   private static Stream<Method> annotatedMethods(Class<?> type, Class<? extends Annotation> kind) {

@@ -53,8 +53,8 @@ final class Discovery {
   /** The names of elections as they are written, each with a place where it stands. */
   private final Map<String, String> names = new TreeMap<>();
 
-  /** The names that are injected or observed, and so need a lasting leader. */
-  private final Set<String> lastingNames = new TreeSet<>();
+  /** The names that are injected or observed, and so need a lasting leader, each with a place. */
+  private final Map<String, String> lastingNames = new TreeMap<>();
 
   /** The written election of each {@link WaitAtMost} method, if it is guarded. */
   private final Map<String, Optional<String>> waits = new TreeMap<>();
@@ -91,7 +91,7 @@ final class Discovery {
   }
 
   synchronized void addClass(Bean<?> bean, AnnotatedType<?> type, BeanManager beans) {
-    if (type.getJavaClass() == GuardInterceptor.class) {
+    if (isOurInterceptor(type)) {
       return;
     }
     List<GuardedUse> ofClass = GuardedUse.allOf(type, beans);
@@ -103,7 +103,7 @@ final class Discovery {
             LeaderOnlyRules.describe(type.getJavaClass(), method.getJavaMember()),
             ofClass.stream()
                 .filter(use -> use.matches(method.getJavaMember()))
-                .map(use -> use.annotation().value())
+                .map(use -> use.guard().name())
                 .findFirst());
       }
     }
@@ -114,10 +114,15 @@ final class Discovery {
       }
     }
     for (GuardedUse use : ofClass) {
-      if (!use.annotation().value().isEmpty()) {
-        names.putIfAbsent(use.annotation().value(), use.description());
+      if (!use.guard().name().isEmpty()) {
+        names.putIfAbsent(use.guard().name(), use.description());
       }
     }
+  }
+
+  private static boolean isOurInterceptor(AnnotatedType<?> type) {
+    return type.getJavaClass() == GuardInterceptor.class
+        || type.getJavaClass() == ExclusiveInterceptor.class;
   }
 
   synchronized void addMessageDriven(AnnotatedType<?> type, BeanManager beans) {
@@ -137,18 +142,24 @@ final class Discovery {
 
   private void addLasting(String name, String place) {
     names.putIfAbsent(name, place);
-    lastingNames.add(name);
+    lastingNames.putIfAbsent(name, place);
   }
 
   synchronized boolean isLasting(String name) {
-    return lastingNames.contains(name);
+    return lastingNames.containsKey(name);
+  }
+
+  /** Returns the place where a name is injected or observed, or has a bean of the application. */
+  synchronized Optional<String> lastingUse(String name) {
+    return hasOwn(name)
+        ? Optional.of("a bean of the application")
+        : Optional.ofNullable(lastingNames.get(name));
   }
 
   synchronized void addComponent(AnnotatedType<?> type, BeanManager beans) {
-    if (!usesDefault && type.getJavaClass() != GuardInterceptor.class) {
+    if (!usesDefault && !isOurInterceptor(type)) {
       usesDefault =
-          GuardedUse.allOf(type, beans).stream()
-              .anyMatch(use -> use.annotation().value().isEmpty());
+          GuardedUse.allOf(type, beans).stream().anyMatch(use -> use.guard().name().isEmpty());
     }
   }
 
@@ -192,7 +203,7 @@ final class Discovery {
   synchronized List<String> problems(KeySource keys) {
     classes.values().stream()
         .flatMap(List::stream)
-        .filter(use -> MessageRules.wouldDrop(use.annotation()))
+        .filter(use -> MessageRules.isRefused(use.guard()))
         .flatMap(
             use ->
                 MessageRules.problem(use.bean(), use.method(), classes.keySet(), keys::rawValue)

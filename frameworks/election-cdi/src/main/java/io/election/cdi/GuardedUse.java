@@ -1,8 +1,8 @@
 package io.election.cdi;
 
-import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.internal.Guard;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
@@ -23,8 +23,10 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** A method of a bean class, and the {@link LeaderOnly} that applies to it. */
-record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annotation) {
+/**
+ * A method of a bean class, and the {@code @LeaderOnly} or {@code @Exclusive} that applies to it.
+ */
+record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, Annotation binding) {
 
   /** The container calls such methods past all interceptors of business methods. */
   private static final List<String> CALLBACKS =
@@ -50,10 +52,10 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
 
   /** Finds the annotated methods, and the business methods and timers of an annotated class. */
   static List<GuardedUse> allOf(AnnotatedType<?> type, BeanManager beans) {
-    Optional<LeaderOnly> ofClass = among(type.getAnnotations(), beans, new HashSet<>());
+    Optional<Annotation> ofClass = among(type.getAnnotations(), beans, new HashSet<>());
     List<GuardedUse> uses = new ArrayList<>();
     for (AnnotatedMethod<?> method : type.getMethods()) {
-      Optional<LeaderOnly> own = among(method.getAnnotations(), beans, new HashSet<>());
+      Optional<Annotation> own = among(method.getAnnotations(), beans, new HashSet<>());
       own.or(() -> ofClass)
           .map(annotation -> new GuardedUse(type.getJavaClass(), method, annotation))
           .filter(use -> !use.method().isSynthetic() && !use.isOverridden())
@@ -64,13 +66,13 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
   }
 
   /** Looks into stereotypes and other interceptor bindings too, as the container does. */
-  private static Optional<LeaderOnly> among(
+  private static Optional<Annotation> among(
       Set<Annotation> annotations, BeanManager beans, Set<Class<?>> seen) {
     Set<Annotation> implied = new HashSet<>();
     for (Annotation annotation : annotations) {
       Class<? extends Annotation> type = annotation.annotationType();
-      if (annotation instanceof LeaderOnly found) {
-        return Optional.of(found);
+      if (Guard.TYPES.contains(type)) {
+        return Optional.of(annotation);
       } else if (beans.isStereotype(type) && seen.add(type)) {
         implied.addAll(beans.getStereotypeDefinition(type));
       } else if (beans.isInterceptorBinding(type) && seen.add(type)) {
@@ -78,6 +80,18 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
       }
     }
     return implied.isEmpty() ? Optional.empty() : among(implied, beans, seen);
+  }
+
+  Guard guard() {
+    return Guard.of(binding).orElseThrow();
+  }
+
+  Class<?> interceptor() {
+    return guard().isExclusive() ? ExclusiveInterceptor.class : GuardInterceptor.class;
+  }
+
+  String refusal(String reason) {
+    return LeaderOnlyRules.refusal(description(), guard().isExclusive(), reason);
   }
 
   Method method() {
@@ -134,8 +148,8 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
   /** Each call with {@code runAt} is a firing, which a follower skips whatever it would return. */
   OnFollower onFollower() {
     return hasRunAt()
-        ? CdiRules.SHARED.ofScheduled(method(), annotation.onFollower())
-        : annotation.onFollower();
+        ? CdiRules.SHARED.ofScheduled(method(), guard().onFollower())
+        : guard().onFollower();
   }
 
   boolean isOfEjb() {

@@ -5,6 +5,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.NameLock;
 import io.election.tasks.schedule.JobSchedule;
 import jakarta.interceptor.InvocationContext;
 import java.lang.System.Logger.Level;
@@ -139,8 +140,9 @@ final class MethodGuard {
     job.watch.fires(timer);
     Instant due = calendar.get().lastDue(Instant.now());
     // The EJB specification promises a retry after a rollback, but the firing is claimed already.
+    // O13: such a retry would take no lock.
     Optional<GuardedCall> call =
-        !job.equals(other) && job.mayRetry(due)
+        !job.equals(other) && !NameLock.isExclusive(election) && job.mayRetry(due)
             ? Optional.of(GuardedCall.ofFiring(election, method.description(), due))
             : job.claim(due, EjbTimers.next(timer).orElse(null), method);
     call.ifPresent(begun -> job.timeoutRuns(due, begun));

@@ -11,7 +11,9 @@ import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.ExclusiveNames;
 import io.election.framework.internal.WeakValues;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
@@ -20,10 +22,14 @@ import io.election.framework.jobs.SchedulerHost;
 import io.election.framework.jobs.StagedFirings;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
+import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.CallStop;
 import io.election.tasks.LeaderCalls;
+import io.election.tasks.NameLock;
 import io.election.tasks.internal.JobRecords;
+import io.election.tasks.schedule.JobMachine;
+import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
@@ -40,6 +46,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +59,7 @@ public final class ApplicationElections {
   private final Supplier<ElectionRuntime.Builder> description;
   private final ApplicationFences fences;
   private final TestEngine testEngine;
+  private final ExclusiveNames exclusive = new ExclusiveNames();
   private final WeakValues<Election> lasting = new WeakValues<>();
 
   /** Keeps those that stand in annotations. One that only jobs in code have used may be freed. */
@@ -76,7 +84,7 @@ public final class ApplicationElections {
   /** Asks for the description of the runtime only when that is needed. */
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
     this.description = description;
-    this.testEngine = new TestEngine(description);
+    this.testEngine = new TestEngine(description, exclusive);
     this.fences =
         new ApplicationFences(
             () -> description.get().surroundings(),
@@ -86,6 +94,62 @@ public final class ApplicationElections {
   /** Returns the fences, which need no runtime. */
   public ApplicationFences fences() {
     return fences;
+  }
+
+  /** Returns the uses of names. A framework adds a lock before it asks for that election. */
+  public ExclusiveNames exclusiveNames() {
+    return exclusive;
+  }
+
+  /**
+   * O13: enters the locks, and refuses each use of their names that needs a lasting leader.
+   *
+   * @param entering returns the election of a name by way of {@link #declared}
+   * @param foreseen the jobs that the framework has not declared yet
+   */
+  public void checkLocks(
+      Settings settings,
+      Consumer<String> entering,
+      List<JobSpec> foreseen,
+      RefusedMethods refusals) {
+    for (String name : exclusive.names()) {
+      List<String> conflicts =
+          exclusive.conflicts(name, CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND);
+      conflicts.forEach(refusals::add);
+      if (conflicts.isEmpty()) {
+        refusals.attempt(() -> entering.accept(name));
+      }
+    }
+    Stream.of(
+            foreseen.stream(),
+            jobs.stream().flatMap(JobGuards::declared),
+            schedulers.stream().flatMap(CodeScheduler::declared))
+        .flatMap(all -> all)
+        .forEach(job -> refusals.attempt(() -> requireFit(job)));
+  }
+
+  private void requireFit(JobSpec job) {
+    if (exclusive.contains(job.election())) {
+      boolean hasStore =
+          isSteered()
+              || testEngine.steers(job.election())
+              || existing().filter(ElectionRuntime::locksLackJobStore).isEmpty();
+      Optional<String> unfit = JobMachine.unfitForLock(job, hasStore);
+      if (unfit.isPresent()) {
+        throw new StartRefusedException("job %s %s", job.method(), unfit.get());
+      }
+    }
+  }
+
+  private void makeExclusive(Elections all, String name) {
+    Optional<String> obstacle =
+        all instanceof ReenterableElections ours
+            ? ours.makeExclusive(name)
+            : Optional.of(
+                "the application has an Elections bean of its own, which grants no locks to methods; remove that bean, or let it extend FakeElections in a test");
+    if (obstacle.isPresent()) {
+      throw new StartRefusedException("%s", exclusive.refusal(name, obstacle.get()));
+    }
   }
 
   /** Returns the runtime, which runs if the application does. */
@@ -98,6 +162,8 @@ public final class ApplicationElections {
       }
       made = description.get().afterDrain(this::interruptCalls).build();
       made.expectJobs(this::expectsJob);
+      // Before any bean has these elections. checkLocks reports a name that is refused.
+      exclusive.names().forEach(((ReenterableElections) made.elections())::makeExclusive);
       runtime = made;
       start = latestStart;
     }
@@ -126,8 +192,12 @@ public final class ApplicationElections {
    * again, it follows that election, with its tasks and listeners.
    *
    * @param all the application's bean
+   * @throws StartRefusedException if the name is exclusive, and cannot be a lock
    */
   public Election declared(Elections all, String name) {
+    if (exclusive.contains(name)) {
+      makeExclusive(all, name);
+    }
     if (!(all instanceof ReenterableElections reenterable)) {
       return all.election(name);
     }
@@ -201,7 +271,8 @@ public final class ApplicationElections {
             () -> ours.filter(made -> made.awaitsLock(name)).isPresent(),
             this::absence,
             () -> testEngine.isFakeLock(name),
-            () -> existing().orElseGet(testEngine::runtime).hasParallelAsyncCalls()));
+            () -> existing().orElseGet(testEngine::runtime).hasParallelAsyncCalls(),
+            () -> exclusive.contains(name)));
   }
 
   private Optional<Reason> absence() {
@@ -279,7 +350,10 @@ public final class ApplicationElections {
       return Optional.of(testEngine.runtime().jobRecords());
     }
     return election instanceof RestartableElection && LeaderCalls.of(election) != null
-        ? existing().map(ElectionRuntime::jobRecords)
+        ? existing()
+            .map(
+                made ->
+                    NameLock.isExclusive(election) ? made.jobRecordsOfLocks() : made.jobRecords())
         : Optional.empty();
   }
 
@@ -302,7 +376,8 @@ public final class ApplicationElections {
                   SchedulerMark.of(name, election, settings),
                   () -> existing().ifPresent(made -> made.rejoin(name)));
             },
-            this::jobRecords);
+            this::jobRecords,
+            this::requireFit);
     schedulers.add(scheduler);
     Optional.ofNullable(testEngine.scheduler)
         .ifPresent(fake -> fake.steer(scheduler, new StagedFirings(jobs, admin())::fire));

@@ -16,6 +16,7 @@ import io.election.framework.admin.LeaderAdmin;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
+import io.election.framework.jobs.JobStoreChoice;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
@@ -65,12 +66,21 @@ public final class ElectionRuntime {
   private final String defaultName;
   private final CampaignChoice campaign;
   private final boolean isMember;
+  private final Settings settings;
+  private final boolean isTestOrDevMode;
+
+  /** Whether the keys alone show that there is no job store. */
+  private final boolean isWithoutJobStore;
+
   private final Optional<BooleanSupplier> healthCheck;
   private final RestartableElection election;
   private final RestartableElections elections;
   private final UsedElections used;
   private final ElectionMonitor monitor;
   private volatile ElectionMonitor latestMonitor;
+
+  /** Those of the latest start, if that is of a test or dev mode, and has no job store. */
+  private volatile @Nullable MemoryJobs memoryJobs;
 
   // Guarded by this.
   private final List<Registration> watches = new ArrayList<>();
@@ -113,6 +123,13 @@ public final class ElectionRuntime {
         builder.isInProcess
             ? Optional.empty()
             : HealthObstacle.check(openings.settings(), builder.healthCheck, isMember);
+    this.settings = openings.settings();
+    this.isTestOrDevMode = builder.isTestOrDevMode || builder.isInProcess;
+    JobStoreChoice store = JobStoreChoice.of(settings);
+    this.isWithoutJobStore =
+        store == JobStoreChoice.NONE
+            || (store == JobStoreChoice.AUTO && (isMember || mode == Mode.CLIENT));
+    elections.defaultName = defaultName;
     elections.staysOut = campaign == CampaignChoice.NEVER;
     elections.isOnDemand = written == CampaignChoice.ON_DEMAND;
     elections.callWait =
@@ -159,11 +176,6 @@ public final class ElectionRuntime {
     return elections;
   }
 
-  /** Returns {@code election.drain-timeout}. */
-  public Duration drainTimeout() {
-    return drainTimeout;
-  }
-
   /** Returns {@code election.cancelled-call-time}, or its default. */
   public Duration cancelledCallTime() {
     return cancelledCallTime;
@@ -201,6 +213,22 @@ public final class ElectionRuntime {
   /** Returns where the latest start keeps the records of jobs. */
   JobRecords jobRecords() {
     return new JobRecords(defaultName, elections.jobs, false);
+  }
+
+  /** The same for the jobs of an exclusive name. */
+  JobRecords jobRecordsOfLocks() {
+    MemoryJobs memory = memoryJobs;
+    Optional<JobDriver> driver =
+        memory != null
+            ? Optional.of(memory.driver())
+            : elections.jobs.filter(any -> !isWithoutJobStore);
+    return new JobRecords(defaultName, driver, false);
+  }
+
+  /** Returns whether such jobs are known to have no store. A backend shows that when it opens. */
+  synchronized boolean locksLackJobStore() {
+    return !isTestOrDevMode
+        && (isWithoutJobStore || (participant != null && participant.jobs().isEmpty()));
   }
 
   /** Returns whether the default election is that of embedded members. */
@@ -245,7 +273,7 @@ public final class ElectionRuntime {
    * @throws StartRefusedException as {@link #start} does
    */
   public void startLocks() {
-    if (!isMember || elections.isOnDemand) {
+    if (!isMember || elections.hasLockedMethods()) {
       finishEarlierStop();
       openLocks();
     }
@@ -292,6 +320,11 @@ public final class ElectionRuntime {
     Participant opened = participant;
     if (opened == null) {
       opened = opening.get();
+      if (isTestOrDevMode && (isWithoutJobStore || opened.jobs().isEmpty())) {
+        MemoryJobs memory = new MemoryJobs(settings);
+        opened = memory.addTo(opened);
+        memoryJobs = memory;
+      }
       participant = opened;
       // Before any election can lead, or a job would run without its record.
       opened.jobs().filter(driver -> keepsHistory).ifPresent(JobDriver::keepHistory);
@@ -479,7 +512,14 @@ public final class ElectionRuntime {
 
   synchronized Optional<RuntimeAdmin.Running> running() {
     return Optional.ofNullable(participant)
-        .map(present -> new RuntimeAdmin.Running(present, elections, used, keepsHistory));
+        .map(
+            present ->
+                new RuntimeAdmin.Running(
+                    present,
+                    Optional.ofNullable(memoryJobs).flatMap(MemoryJobs::existing).or(present::jobs),
+                    elections,
+                    used,
+                    keepsHistory));
   }
 
   /** Describes a runtime. Not safe for use by several threads. */
@@ -498,6 +538,7 @@ public final class ElectionRuntime {
     private Supplier<Instruments.Factory> metrics = () -> Instruments.Factory.NONE;
     private @Nullable BooleanSupplier healthCheck;
     private boolean isInProcess;
+    private boolean isTestOrDevMode;
 
     private Builder(KeySource keys, String application) {
       this.keys = keys;
@@ -570,6 +611,12 @@ public final class ElectionRuntime {
     /** Sets the check for {@code election.resign-when-unhealthy}. */
     public Builder healthCheck(BooleanSupplier healthy) {
       this.healthCheck = healthy;
+      return this;
+    }
+
+    /** Says whether the jobs of exclusive names may keep their records in memory. */
+    public Builder isTestOrDevMode(boolean isTestOrDevMode) {
+      this.isTestOrDevMode = isTestOrDevMode;
       return this;
     }
 

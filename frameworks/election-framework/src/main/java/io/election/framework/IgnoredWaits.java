@@ -17,7 +17,7 @@ public record IgnoredWaits(ApplicationElections application, Settings settings) 
    */
   public void check(String method, Optional<String> name) {
     name.map(this::problem)
-        .orElse(Optional.of("it is not @LeaderOnly; add @LeaderOnly(\"billing\")"))
+        .orElse(Optional.of("it is not @Exclusive; add @Exclusive(\"billing\")"))
         .ifPresent(
             problem ->
                 QueuedLogger.create()
@@ -28,9 +28,11 @@ public record IgnoredWaits(ApplicationElections application, Settings settings) 
 
   private Optional<String> problem(String name) {
     if (name.isEmpty()) {
-      return Optional.of("its @LeaderOnly has no name; write @LeaderOnly(\"billing\")");
+      return Optional.of("its @LeaderOnly has no name; write @Exclusive(\"billing\")");
+    } else if (application.exclusiveNames().contains(name)) {
+      return Optional.empty();
     } else if (CampaignChoice.of(settings) != CampaignChoice.ON_DEMAND) {
-      return Optional.of(name + " has a lasting leader; set election.campaign=on-demand");
+      return Optional.of(name + " has a lasting leader; make its methods @Exclusive");
     }
     return application
         .existing()

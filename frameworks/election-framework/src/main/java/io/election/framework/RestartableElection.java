@@ -45,6 +45,9 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   /** The reasons why the application's work in this election has stopped. */
   final List<Obstacle> obstacles = new CopyOnWriteArrayList<>();
 
+  /** Whether its name never gets a lasting leader (rule O13). */
+  volatile boolean isExclusive;
+
   private final Container container;
 
   /** Completes at the first start, or the one after a suspension. A stop cancels it. */
@@ -130,6 +133,11 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   }
 
   @Override
+  public boolean isExclusive() {
+    return isExclusive || NameLock.isExclusive(real);
+  }
+
+  @Override
   public Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
     isAsked = true;
     return await(
@@ -207,6 +215,10 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
 
   @Override
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
+    if (isExclusive()) {
+      throw new IllegalStateException(
+          "a leader task needs a lasting leader, and this name is an @Exclusive lock; give the task another name");
+    }
     candidacy.begin();
     return register(election -> election.runAsLeader(task, onFailure));
   }

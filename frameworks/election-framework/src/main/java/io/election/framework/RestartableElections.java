@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /** The named elections that beans hold. Each start enters all of them again. */
 class RestartableElections implements Elections, ReenterableElections {
 
+  /** An application may have a name for each tenant. */
+  private static final int MOST_WARNINGS = 20;
+
   /** The driver of the latest start. */
   volatile Optional<JobDriver> jobs = Optional.empty();
 
@@ -48,6 +51,9 @@ class RestartableElections implements Elections, ReenterableElections {
 
   /** Whether the names of annotations are held on demand. */
   volatile boolean isOnDemand;
+
+  /** The name of the application, which no lock may have. */
+  volatile String defaultName = "";
 
   /** The wait of a call that states none; null for the usual one. */
   volatile @Nullable Duration callWait;
@@ -67,6 +73,8 @@ class RestartableElections implements Elections, ReenterableElections {
   private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
   private final Map<String, RestartableElection> watched = new HashMap<>();
   private final Set<String> demanded = new HashSet<>();
+  private final Set<String> exclusive = new HashSet<>();
+  private final Set<String> warnedOfOverlap = new HashSet<>();
   private final Map<String, RestartableElection> pinned = new HashMap<>();
   private final Map<String, List<Consumer<Election>>> followers = new HashMap<>();
   private final Map<String, RestartablePartitions> groups = new LinkedHashMap<>();
@@ -99,7 +107,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private void attachIfLock(String name, RestartableElection election) {
-    if (locks != null && demanded.contains(name)) {
+    if (locks != null && demanded.contains(name) && !staysOut) {
       election.attach(enter(locks.get(), name));
       attachedEarly.add(name);
     }
@@ -125,7 +133,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private Election enter(Elections started, String name) {
-    if (demanded.contains(name)) {
+    if (demanded.contains(name) && !staysOut) {
       return prepared(started).onDemand(name);
     }
     return staysOut
@@ -146,7 +154,35 @@ class RestartableElections implements Elections, ReenterableElections {
 
   /** Returns whether the application holds names on demand, or has the key for that. */
   synchronized boolean usesLocks() {
-    return isOnDemand || hasRunExclusively;
+    return hasLockedMethods() || hasRunExclusively;
+  }
+
+  /** Returns whether an annotation may stand for a lock. */
+  synchronized boolean hasLockedMethods() {
+    return isOnDemand || !exclusive.isEmpty();
+  }
+
+  @Override
+  public synchronized Optional<String> makeExclusive(String name) {
+    RestartableElection known = entered.get(name);
+    if (name.equals(defaultName)) {
+      return Optional.of(
+          name
+              + " is the name of the application and of its default election; give the lock another name");
+    } else if (known != null && (!demanded.contains(name) || isKept(known))) {
+      return Optional.of(
+          "the application has already entered "
+              + name
+              + " as an election with a lasting leader; give the lock a name of its own, or use Elections.watch to see its holder");
+    }
+    if (exclusive.add(name) && known != null) {
+      known.isExclusive = true;
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isKept(Election election) {
+    return NameLock.of(election) != null && NameLock.onDemand(election) == null;
   }
 
   synchronized boolean awaitsLock(String name) {
@@ -162,6 +198,16 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized RestartableElection election(String name) {
+    if (exclusive.contains(name)) {
+      String refusal =
+          "election(\""
+              + name
+              + "\") is refused: "
+              + name
+              + " is an @Exclusive lock, which never has a lasting leader; use another name, or Elections.watch to see its holder";
+      QueuedLogger.create().log(Level.ERROR, refusal);
+      throw new IllegalStateException(refusal);
+    }
     if (demanded.remove(name)) {
       if (followers.containsKey(name) && entered.containsKey(name)) {
         QueuedLogger.create()
@@ -170,7 +216,7 @@ class RestartableElections implements Elections, ReenterableElections {
                 name
                     + " is no lock any more, in spite of election.campaign=on-demand: the application has called election(\""
                     + name
-                    + "\"), so the name keeps a leader, and followers skip its calls; to show its holder, use ElectionAdmin");
+                    + "\"), so the name keeps a leader, followers skip its calls, and its work can overlap; use @Exclusive for a lock that stays one, and ElectionAdmin to show its holder");
       }
       Optional.ofNullable(real).ifPresent(started -> started.get().election(name));
       onChange.run();
@@ -201,7 +247,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private RestartableElection declare(String name) {
-    if (isOnDemand && !entered.containsKey(name)) {
+    if ((isOnDemand || exclusive.contains(name)) && !entered.containsKey(name)) {
       demanded.add(name);
     }
     return open(name);
@@ -212,6 +258,7 @@ class RestartableElections implements Elections, ReenterableElections {
     if (election == null) {
       election = pinned.getOrDefault(name, new RestartableElection(container));
       election.forgetWork();
+      election.isExclusive = exclusive.contains(name);
       if (real != null) {
         election.attach(enter(real.get(), name));
       } else {
@@ -334,6 +381,7 @@ class RestartableElections implements Elections, ReenterableElections {
       throw refusal(name, unfit.get(), Reason.FOLLOWER);
     }
     UnrecordedCalls.noteExclusive(name);
+    warnOfOverlap(name);
     if (!hasRunExclusively) {
       hasRunExclusively = true;
       onChange.run();
@@ -344,6 +392,27 @@ class RestartableElections implements Elections, ReenterableElections {
       return started;
     } catch (IllegalStateException closedMember) {
       throw hasStopped ? stopping(name) : closedMember;
+    }
+  }
+
+  /**
+   * The methods and jobs of a lasting leader take no lock. With the key, the cause has a warning.
+   */
+  private void warnOfOverlap(String name) {
+    if (followers.containsKey(name)
+        && entered.containsKey(name)
+        && !isOnDemand
+        && !exclusive.contains(name)
+        && warnedOfOverlap.size() < MOST_WARNINGS
+        && warnedOfOverlap.add(name)) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "runExclusively(\""
+                  + name
+                  + "\") can overlap the jobs and @LeaderOnly methods of that name, since they have a lasting leader and take no lock; make them @Exclusive(\""
+                  + name
+                  + "\")");
     }
   }
 

@@ -24,6 +24,7 @@ import io.election.framework.admin.JobCensus;
 import io.election.framework.admin.LeaderAdmin;
 import io.election.framework.jobs.JobGuards;
 import io.election.tasks.NameLock;
+import io.election.tasks.internal.JobDriver;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -54,6 +55,7 @@ final class RuntimeAdmin implements ElectionAdmin {
 
   record Running(
       Participant participant,
+      Optional<JobDriver> jobs,
       RestartableElections named,
       UsedElections used,
       boolean keepsHistory) {
@@ -197,7 +199,7 @@ final class RuntimeAdmin implements ElectionAdmin {
     Running present = require(running.get());
     String application = present.participant().leaders().defaultName();
     return new JobAdmin(
-        present.participant().jobs(),
+        present.jobs(),
         present.names(),
         application,
         guards.stream().flatMap(JobGuards::started).toList());

@@ -5,6 +5,7 @@ import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
+import io.election.tasks.NameLock;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.schedule.JobRunner;
 import io.election.tasks.schedule.JobSpec;
@@ -34,7 +35,7 @@ final class SchedulerMark implements JobTimer.Marks {
   /** Returns null for a name that is held on demand: a short call would end before its mark. */
   static @Nullable SchedulerMark of(String name, Election election, Settings settings) {
     boolean isOnDemand = !name.isEmpty() && CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND;
-    return isOnDemand ? null : new SchedulerMark(name, election);
+    return isOnDemand || NameLock.isExclusive(election) ? null : new SchedulerMark(name, election);
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lock returns the election of that lock; empty while the fake decides
  */
-record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
+record SteeredLock(Election fake, Supplier<Optional<Election>> lock, BooleanSupplier exclusive)
     implements Election, LeaderCalls.Awaited, QuietElection {
 
   private Election deciding() {
@@ -64,6 +65,11 @@ record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
   @Override
   public @Nullable NameLock nameLock() {
     return NameLock.of(deciding());
+  }
+
+  @Override
+  public boolean isExclusive() {
+    return exclusive.getAsBoolean();
   }
 
   /** Asks both elections, since the test can occupy a free lock during the wait. */

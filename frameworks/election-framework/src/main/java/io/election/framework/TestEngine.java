@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
+import io.election.framework.internal.ExclusiveNames;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ final class TestEngine {
   volatile TestKit.@Nullable Scheduler scheduler;
 
   private final Supplier<ElectionRuntime.Builder> description;
+  private final ExclusiveNames exclusive;
   private final Map<String, SteeredLock> names = new ConcurrentHashMap<>();
   private final Map<String, Election> locks = new ConcurrentHashMap<>();
   private volatile @Nullable ElectionRuntime runtime;
@@ -30,7 +32,8 @@ final class TestEngine {
   // Guarded by this.
   private boolean hasStopped;
 
-  TestEngine(Supplier<ElectionRuntime.Builder> description) {
+  TestEngine(Supplier<ElectionRuntime.Builder> description, ExclusiveNames exclusive) {
+    this.exclusive = exclusive;
     this.description = description;
   }
 
@@ -54,14 +57,25 @@ final class TestEngine {
 
   /** Returns the election for the guarded methods and jobs of a fake's name. */
   Election steered(TestKit.Locks fakes, String name, Election fake) {
-    isLock = each -> scheduler != null || fakes.isLock(each);
+    isLock = each -> scheduler != null || fakes.isLock(each) || exclusive.contains(each);
     SteeredLock steered =
         new SteeredLock(
             fake,
-            () -> isLock.test(name) && fake.leader().isEmpty() ? lock(name) : Optional.empty());
+            () -> isLock.test(name) && isFree(name, fake) ? lock(name) : Optional.empty(),
+            () -> exclusive.contains(name));
     names.put(name, steered);
     fakes.grantLocksBy(this::granting);
     return steered;
+  }
+
+  /** An exclusive name is a lock even if the test lets this replica lead it. */
+  private boolean isFree(String name, Election fake) {
+    return fake.leader().isEmpty() || (exclusive.contains(name) && fake.isLeader());
+  }
+
+  /** Returns whether a fake decides about this name. */
+  boolean steers(String name) {
+    return names.containsKey(name);
   }
 
   /** Returns whether another leader of this fake name stands for the holder of a lock. */
@@ -72,8 +86,12 @@ final class TestEngine {
   /** Not {@code computeIfAbsent}: opening the runtime may ask for another name. */
   private Optional<Election> lock(String name) {
     Election lock = locks.get(name);
-    if (lock == null && runtime().holdsNamesOnDemand()) {
-      lock = ((ReenterableElections) runtime().elections()).pin(name);
+    if (lock == null && (exclusive.contains(name) || runtime().holdsNamesOnDemand())) {
+      ReenterableElections engine = (ReenterableElections) runtime().elections();
+      if (exclusive.contains(name)) {
+        engine.makeExclusive(name);
+      }
+      lock = engine.pin(name);
       locks.put(name, lock);
     }
     return Optional.ofNullable(lock);

@@ -1,8 +1,10 @@
 package io.election.quarkus;
 
+import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.SubscribedCall;
+import io.election.framework.internal.Guard;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.GuardedCall;
@@ -47,7 +49,7 @@ class LeaderOnlyInterceptor {
   private final Map<Use, LeaderOnlyMethod> methods = new ConcurrentHashMap<>();
 
   /** An inherited method may have another annotation in each bean. */
-  private record Use(Method method, LeaderOnly annotation) {}
+  private record Use(Method method, Guard annotation) {}
 
   LeaderOnlyInterceptor(ElectionBeans beans) {
     this.beans = beans;
@@ -160,8 +162,12 @@ class LeaderOnlyInterceptor {
   }
 
   private LeaderOnlyMethod method(InvocationContext context) {
+    Guard guard =
+        Guard.of(context.getInterceptorBinding(Exclusive.class))
+            .or(() -> Guard.of(context.getInterceptorBinding(LeaderOnly.class)))
+            .orElseThrow();
     return methods.computeIfAbsent(
-        new Use(context.getMethod(), context.getInterceptorBinding(LeaderOnly.class)),
+        new Use(context.getMethod(), guard),
         use -> beans.guard(use.method(), use.annotation(), QuarkusRules.LEADER_ONLY));
   }
 }

@@ -25,11 +25,7 @@ public class LeaderOnlyValidation implements BuildCompatibleExtension {
 
   private static final int SYNTHETIC = 0x1000;
 
-  private final boolean hasExtension =
-      Thread.currentThread()
-              .getContextClassLoader()
-              .getResource("io/election/quarkus/runtime/ElectionRecorder.class")
-          != null;
+  private final boolean hasExtension = QuarkusRules.hasExtension();
 
   /** Checks each bean. An interceptor carries the annotation only as its binding. */
   @Registration(types = Object.class)

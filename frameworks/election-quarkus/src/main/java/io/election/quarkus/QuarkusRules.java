@@ -12,4 +12,12 @@ public final class QuarkusRules {
       new LeaderOnlyRules(Uni.class.getName(), CompletionStage.class.getName());
 
   private QuarkusRules() {}
+
+  /** Returns whether the application that is being built has the extension. */
+  public static boolean hasExtension() {
+    return Thread.currentThread()
+            .getContextClassLoader()
+            .getResource("io/election/quarkus/runtime/ElectionRecorder.class")
+        != null;
+  }
 }

@@ -62,6 +62,7 @@ class RuntimeProducer implements NodeHost {
     return ElectionRuntime.builder(
             new ConfigKeys(config.unwrap(SmallRyeConfig.class)), KeyValues.applicationName(config))
         .host(this)
+        .isTestOrDevMode(LaunchMode.current() != LaunchMode.NORMAL)
         .healthCheck(health::isUp)
         .resources(
             extension.isResolvable() ? extension.get().resources() : ApplicationResources.NONE)

@@ -1,6 +1,7 @@
 package io.election.quarkus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quarkus.bootstrap.app.AdditionalDependency;
 import io.quarkus.bootstrap.app.CuratedApplication;
@@ -81,6 +82,15 @@ class LeaderOnlyRefusalTest {
   }
 
   /** Returns the distinct warnings about {@code @LeaderOnly}. */
+  @Test
+  void lockWithoutTheExtensionFailsTheBuild() {
+    String source =
+        "@Singleton class Sweeper { @io.election.api.Exclusive(\"stock\") void sweep() {} }";
+
+    assertThatThrownBy(() -> build(source))
+        .hasStackTraceContaining("Sweeper.sweep() cannot be @Exclusive: locks need the extension");
+  }
+
   private List<String> build(String source) throws Exception {
     Path classes = compile(source);
     QuarkusBootstrap bootstrap =

@@ -6,14 +6,20 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.internal.ExclusiveNames;
 import io.election.member.keys.CampaignChoice;
 import io.election.spring.GuardedMethods.Use;
+import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +28,7 @@ import org.springframework.beans.factory.CannotLoadBeanClassException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
@@ -48,6 +55,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
         application.existing().map(ElectionRuntime::campaign).orElse(CampaignChoice.AUTO);
     List<Use> all = Stream.concat(present.stream(), later.stream()).toList();
     RefusedMethods refusals = new RefusedMethods();
+    checkLocks(application, all, refusals);
     all.stream().filter(Use::isFenced).forEach(use -> refusals.attempt(() -> advisor.fence(use)));
     refusals.throwAny();
     for (Use use : all) {
@@ -81,6 +89,60 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
     }
   }
 
+  private void checkLocks(
+      ApplicationElections application, List<Use> all, RefusedMethods refusals) {
+    ExclusiveNames names = application.exclusiveNames();
+    all.forEach(use -> names.addGuarded(use.election(), use.isExclusive(), use.description()));
+    GuardedMethods methods = beans.getBean(GuardedMethods.class);
+    List<JobSpec> jobs =
+        all.stream()
+            .filter(use -> names.contains(use.election()) && isJob(use) && isSchedulingOn())
+            .flatMap(
+                use ->
+                    schedules(use)
+                        .flatMap(this::outline)
+                        .map(times -> methods.declaration(use, "", times)))
+            .toList();
+    application.checkLocks(
+        methods.settings(), beans.getBean(LeaderOnlyAdvisor.class)::election, jobs, refusals);
+  }
+
+  /** Returns the kind and the period of a schedule, which Spring itself reads only later. */
+  private Stream<JobSchedule> outline(Scheduled schedule) {
+    String cron = resolve(schedule.cron());
+    if (!cron.isEmpty()) {
+      return Scheduled.CRON_DISABLED.equals(cron)
+          ? Stream.empty()
+          : Stream.of(new JobSchedule.Cron(cron, after -> Optional.empty()));
+    }
+    long number = Math.max(schedule.fixedRate(), schedule.fixedDelay());
+    String text =
+        number >= 0
+            ? Long.toString(number)
+            : resolve(schedule.fixedRateString()) + resolve(schedule.fixedDelayString());
+    if (text.isEmpty()) {
+      return Stream.of(new JobSchedule.Local(true));
+    }
+    try {
+      Duration period = DurationStyle.detectAndParse(text, schedule.timeUnit().toChronoUnit());
+      return Stream.of(new JobSchedule.Interval(period, false, Duration.ZERO));
+    } catch (IllegalArgumentException unreadable) {
+      // Spring refuses the text, or the job is checked when Spring declares it.
+      return Stream.empty();
+    }
+  }
+
+  private String resolve(String text) {
+    return Objects.requireNonNullElse(
+        new EmbeddedValueResolver(beans).resolveStringValue(text), "");
+  }
+
+  private static Stream<Scheduled> schedules(Use job) {
+    return AnnotatedElementUtils.getMergedRepeatableAnnotations(
+        job.method(), Scheduled.class, Schedules.class)
+        .stream();
+  }
+
   /** Returns the classes of Quartz's jobs, whose objects Spring makes only when they fire. */
   Stream<Class<?>> quartzJobs() {
     String detail = "org.quartz.JobDetail";
@@ -99,10 +161,8 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
 
   private boolean fires(Use job) {
     return isSchedulingOn()
-        && AnnotatedElementUtils.getMergedRepeatableAnnotations(
-                job.method(), Scheduled.class, Schedules.class)
-            .stream()
-            .map(schedule -> new EmbeddedValueResolver(beans).resolveStringValue(schedule.cron()))
+        && schedules(job)
+            .map(schedule -> resolve(schedule.cron()))
             .anyMatch(cron -> !Scheduled.CRON_DISABLED.equals(cron));
   }
 

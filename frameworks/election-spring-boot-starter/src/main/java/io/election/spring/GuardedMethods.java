@@ -2,7 +2,6 @@ package io.election.spring;
 
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
-import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.WaitAtMost;
 import io.election.api.named.ElectionName;
@@ -14,12 +13,14 @@ import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.Guard;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -43,8 +44,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the {@link LeaderOnly} methods of bean classes. The first look at a class refuses each use
- * that would not work.
+ * Finds the {@code @LeaderOnly} and {@code @Exclusive} methods of bean classes. The first look at a
+ * class refuses each use that would not work.
  */
 final class GuardedMethods {
 
@@ -70,12 +71,17 @@ final class GuardedMethods {
       Class<?> bean,
       Method method,
       OnFollower onFollower,
+      boolean isExclusive,
       boolean isFenced,
       String election,
       @Nullable Duration waitAtMost) {
 
     String description() {
       return LeaderOnlyRules.describe(bean, method);
+    }
+
+    String refusal(String reason) {
+      return LeaderOnlyRules.refusal(description(), isExclusive, reason);
     }
 
     String jobName() {
@@ -142,9 +148,12 @@ final class GuardedMethods {
     return use == null ? uses.get(method) : use;
   }
 
+  Settings settings() {
+    return Settings.unchecked(new EnvironmentKeys(environment));
+  }
+
   void warnOfIgnoredWaits(ApplicationElections application) {
-    waits.forEach(
-        new IgnoredWaits(application, Settings.unchecked(new EnvironmentKeys(environment)))::check);
+    waits.forEach(new IgnoredWaits(application, settings())::check);
     waits.clear();
   }
 
@@ -196,13 +205,13 @@ final class GuardedMethods {
   }
 
   private Map<Method, Use> scan(Class<?> bean, RefusedMethods refusals) {
-    LeaderOnly ofClass = AnnotatedElementUtils.findMergedAnnotation(bean, LeaderOnly.class);
-    Map<Method, LeaderOnly> annotated =
+    Guard ofClass = guard(bean);
+    Map<Method, Guard> annotated =
         MethodIntrospector.selectMethods(
             bean,
-            (MethodIntrospector.MetadataLookup<LeaderOnly>)
+            (MethodIntrospector.MetadataLookup<Guard>)
                 method -> {
-                  LeaderOnly found = annotation(bean, method, ofClass, refusals);
+                  Guard found = annotation(bean, method, ofClass, refusals);
                   if (found == null && isFenced(method)) {
                     refusals.add(
                         ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method))
@@ -237,9 +246,17 @@ final class GuardedMethods {
     return uses;
   }
 
-  private static @Nullable LeaderOnly annotation(
-      Class<?> bean, Method method, @Nullable LeaderOnly ofClass, RefusedMethods refusals) {
-    LeaderOnly own = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+  private static @Nullable Guard guard(AnnotatedElement element) {
+    return Guard.TYPES.stream()
+        .flatMap(
+            type -> Guard.of(AnnotatedElementUtils.findMergedAnnotation(element, type)).stream())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static @Nullable Guard annotation(
+      Class<?> bean, Method method, @Nullable Guard ofClass, RefusedMethods refusals) {
+    Guard own = guard(method);
     if (AnnotatedElementUtils.hasAnnotation(method, JobOptions.class)
         && ((own == null && ofClass == null) || !isScheduled(method))) {
       refusals.add(
@@ -260,24 +277,25 @@ final class GuardedMethods {
     return isInternal && !isScheduled(method) ? null : ofClass;
   }
 
-  private boolean isLock(LeaderOnly annotation) {
-    Settings settings = Settings.unchecked(new EnvironmentKeys(environment));
+  private boolean isLock(Guard annotation) {
+
     try {
-      return CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND
-          && !NameTemplate.expand(annotation.value(), this::key).isEmpty();
+      return annotation.isExclusive()
+          || (CampaignChoice.of(settings()) == CampaignChoice.ON_DEMAND
+              && !NameTemplate.expand(annotation.name(), this::key).isEmpty());
     } catch (IllegalArgumentException unusable) {
       // The check of the name reports it.
       return true;
     }
   }
 
-  private Use use(Class<?> bean, Method method, LeaderOnly annotation) {
+  private Use use(Class<?> bean, Method method, Guard annotation) {
     Optional<String> problem =
         SpringRules.problem(bean, method, annotation, () -> isLock(annotation));
     if (problem.isPresent()) {
       throw new StartRefusedException("%s", problem.get());
     }
-    String written = annotation.value();
+    String written = annotation.name();
     Duration wait =
         LeaderOnlyMethod.waitOf(
             LeaderOnlyRules.describe(bean, method),
@@ -289,6 +307,7 @@ final class GuardedMethods {
           bean,
           method,
           SpringRules.onFollower(bean, method, annotation),
+          annotation.isExclusive(),
           isFenced(method),
           name.isEmpty() ? "" : ElectionName.check(name),
           wait);

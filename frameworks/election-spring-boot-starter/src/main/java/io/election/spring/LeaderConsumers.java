@@ -8,6 +8,7 @@ import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.ExclusiveNames;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.GuardedMethods.Use;
 import io.election.spring.IntegrationChannels.Source;
@@ -172,6 +173,7 @@ final class LeaderConsumers
       List<Use> uses = uses(container);
       uses.forEach(unmatched::remove);
       if (uses.stream().anyMatch(competing::contains)) {
+        uses.forEach(this::refuseLock);
         problem(container, uses)
             .ifPresentOrElse(
                 reason ->
@@ -278,12 +280,20 @@ final class LeaderConsumers
     if (ListenerMethods.receivesBroadcast(use)) {
       return;
     }
+    refuseLock(use);
     if (use.onFollower() == OnFollower.SKIP) {
       throw new StartRefusedException("%s", line);
     } else {
       warn(
           use,
           "also receives messages on followers, and throws there; make sure that such a message is delivered again");
+    }
+  }
+
+  private void refuseLock(Use use) {
+    ExclusiveNames locks = context.getBean(RuntimeHolder.class).application().exclusiveNames();
+    if (use.isExclusive() || locks.contains(use.election())) {
+      throw new StartRefusedException("%s", MessageRules.refusalOfLock(use.bean(), use.method()));
     }
   }
 

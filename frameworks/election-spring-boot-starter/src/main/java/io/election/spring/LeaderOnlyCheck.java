@@ -1,6 +1,5 @@
 package io.election.spring;
 
-import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.RefusedMethods;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.reflect.AnnotatedElement;
@@ -60,8 +59,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
       if (!isAdvised(bean) && isRegistered(use) && !TestContexts.isMock(bean)) {
         refusals.add(
-            LeaderOnlyRules.refusal(
-                use.description(),
+            use.refusal(
                 "the bean '"
                     + name
                     + "' is in a circular reference, so Spring would call the method past the proxy; inject the bean with @Lazy"));
@@ -121,13 +119,12 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     for (Use use : uses.values()) {
       if (!isAdvised(bean) && !TestContexts.isMock(bean)) {
         refusals.add(
-            LeaderOnlyRules.refusal(
-                use.description(),
+            use.refusal(
                 "the bean '"
                     + name
                     + "' has no proxy, so the method would run on every replica; it was registered as a finished object, or a BeanPostProcessor needed it too early (inject it there with @Lazy)"));
       } else if (isCallback(name, use.method())) {
-        refusals.add(LeaderOnlyRules.refusal(use.description(), SpringRules.CALLBACK));
+        refusals.add(use.refusal(SpringRules.CALLBACK));
       }
     }
     return List.copyOf(uses.values());

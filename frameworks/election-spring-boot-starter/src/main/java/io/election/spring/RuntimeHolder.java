@@ -105,6 +105,7 @@ final class RuntimeHolder implements AutoCloseable {
             .mayBeInMemory(ClassUtils.isPresent("org.h2.Driver", loader))
             .container(new SpringContainer())
             .classLoader(loader)
+            .isTestOrDevMode(TestContexts.isTest(environment))
             .metrics(this::metrics);
     if (has(ApplicationHealth.class)) {
       builder.healthCheck(() -> beans.getBean(ApplicationHealth.class).isUp());

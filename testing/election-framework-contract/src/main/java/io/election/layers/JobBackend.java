@@ -34,6 +34,7 @@ public class JobBackend implements LeaseBackendFactory {
   private final Queue<String> writes = new ConcurrentLinkedQueue<>();
   private volatile boolean isCut;
   private volatile boolean isAway;
+  private volatile boolean hasNoStore;
 
   @Override
   public String name() {
@@ -103,6 +104,11 @@ public class JobBackend implements LeaseBackendFactory {
     isCut = fails;
   }
 
+  /** Lets the job store answer that it does not exist, as a database without its table does. */
+  public void refuseStore(boolean refuses) {
+    hasNoStore = refuses;
+  }
+
   /** Waits until the application has called the job store several more times. */
   public void awaitCalls() {
     int before = calls.get();
@@ -124,7 +130,9 @@ public class JobBackend implements LeaseBackendFactory {
     private JobStore reach() throws LeaseException {
       calls.incrementAndGet();
       requireServer();
-      if (isCut) {
+      if (hasNoStore) {
+        throw LeaseException.permanent("the table is missing", null);
+      } else if (isCut) {
         throw new LeaseException("the test has cut it off", null);
       }
       return jobs;

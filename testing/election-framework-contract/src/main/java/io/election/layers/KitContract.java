@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -154,32 +155,51 @@ public abstract class KitContract {
 
   @Test
   void lockIsFreeUnlessTheTestOccupiesIt() {
-    KitWork work = bean(KitWork.class);
-    FakeElections elections = bean(FakeElections.class);
-    job("restock").election("stock").schedule(() -> work.lock(this::note));
+    checkOccupation("stock", bean(KitWork.class)::lock);
+  }
 
-    long first = work.lock(() -> {});
-    elections.occupyLock("stock");
-    assertThatThrownBy(() -> work.lock(this::note))
+  @Test
+  void exclusiveNameIsFreeUnlessTheTestOccupiesIt() {
+    checkOccupation("shelf", bean(KitWork.class)::exclusive);
+  }
+
+  private void checkOccupation(String name, ToLongFunction<Runnable> lock) {
+    FakeElections elections = bean(FakeElections.class);
+    job("refill-" + name).election(name).schedule(() -> lock.applyAsLong(this::note));
+
+    long first = lock.applyAsLong(() -> {});
+    elections.occupyLock(name);
+    assertThatThrownBy(() -> lock.applyAsLong(this::note))
         .isInstanceOfSatisfying(
             NotLeaderException.class,
             busy -> assertThat(busy.reason()).isEqualTo(NotLeaderException.Reason.BUSY));
-    assertThat(elections.runExclusively("stock", this::note)).isFalse();
-    assertThat(fire("restock")).isFalse();
-    elections.freeLock("stock");
+    assertThat(elections.runExclusively(name, this::note)).isFalse();
+    assertThat(fire("refill-" + name)).isFalse();
+    elections.freeLock(name);
 
-    assertThat(fire("restock")).isTrue();
-    assertThat(work.lock(() -> {})).isGreaterThanOrEqualTo(first);
+    assertThat(fire("refill-" + name)).isTrue();
+    assertThat(lock.applyAsLong(() -> {})).isGreaterThanOrEqualTo(first);
     assertThat(seen).containsExactly(DUE + " 1 true");
   }
 
   @Test
   void callOfAFreeLockExcludesOtherThreads() {
+    checkExclusion("stock", bean(KitWork.class)::lock);
+  }
+
+  @Test
+  void exclusiveNameStaysALockWhenTheTestGrantsIt() {
+    bean(FakeElections.class).election("shelf").grant();
+
+    checkExclusion("shelf", bean(KitWork.class)::exclusive);
+  }
+
+  private void checkExclusion(String name, ToLongFunction<Runnable> lock) {
     FakeElections elections = bean(FakeElections.class);
     Runnable rival =
-        () -> seen.add("ran=" + elections.runExclusively("stock", Duration.ZERO, () -> {}));
+        () -> seen.add("ran=" + elections.runExclusively(name, Duration.ZERO, () -> {}));
 
-    bean(KitWork.class).lock(() -> CompletableFuture.runAsync(rival).join());
+    lock.applyAsLong(() -> CompletableFuture.runAsync(rival).join());
     rival.run();
 
     assertThat(seen).containsExactly("ran=false", "ran=true");

@@ -1,5 +1,6 @@
 package io.election.layers;
 
+import io.election.api.Exclusive;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
@@ -16,6 +17,13 @@ public class KitWork {
   /** Runs work under the lock of {@code stock}, and returns its token. */
   @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
   public long lock(Runnable work) {
+    work.run();
+    return LeaderCall.current().token();
+  }
+
+  /** The same under the lock of {@code shelf}, in the other form. */
+  @Exclusive("shelf")
+  public long exclusive(Runnable work) {
     work.run();
     return LeaderCall.current().token();
   }

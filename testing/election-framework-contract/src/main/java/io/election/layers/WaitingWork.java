@@ -39,15 +39,15 @@ public class WaitingWork {
     assertThat(warnings(log))
         .containsExactly(
             "lasting(): the application also uses injected as an election with a lasting leader; give the lock a name of its own",
-            "unguarded(): it is not @LeaderOnly; add @LeaderOnly(\"billing\")",
-            "unnamed(): its @LeaderOnly has no name; write @LeaderOnly(\"billing\")");
+            "unguarded(): it is not @Exclusive; add @Exclusive(\"billing\")",
+            "unnamed(): its @LeaderOnly has no name; write @Exclusive(\"billing\")");
   }
 
   /** Checks the log of a start without that key. */
   public static void assertWarningsWithoutKey(List<String> log) {
     assertThat(warnings(log))
         .hasSize(4)
-        .contains("sell(): stock has a lasting leader; set election.campaign=on-demand");
+        .contains("sell(): stock has a lasting leader; make its methods @Exclusive");
   }
 
   private static List<String> warnings(List<String> log) {

@@ -80,8 +80,9 @@ public class FakeElections implements Elections, ReenterableElections, TestKit.L
   }
 
   /**
-   * Nobody holds this name from now on. Its exclusive tasks run, and with {@code
-   * election.campaign=on-demand} its guarded methods and jobs take turns, as in production.
+   * Nobody holds this name from now on. Its exclusive tasks, {@code @Exclusive} methods and jobs
+   * take turns, as in production. With {@code election.campaign=on-demand}, so do its
+   * {@code @LeaderOnly} methods. An {@code @Exclusive} name is free at first.
    */
   public void freeLock(String name) {
     lockNames.add(ElectionName.check(name));

@@ -7,6 +7,7 @@ import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
+import io.election.tasks.NameLock;
 import io.election.tasks.internal.HistoryRecorder;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.ScheduledJob;
@@ -201,7 +202,10 @@ public final class JobAdmin {
     if (entry instanceof JobStore.Damaged damaged) {
       return "has a damaged record: " + damaged.cause();
     }
-    return usesStore(id) ? ifMissing : NO_STORE;
+    return local(id)
+        .filter(job -> NameLock.isExclusive(job.election()))
+        .flatMap(ScheduledJob::problem)
+        .orElseGet(() -> usesStore(id) ? ifMissing : NO_STORE);
   }
 
   /** See {@link JobActions#pause}. */

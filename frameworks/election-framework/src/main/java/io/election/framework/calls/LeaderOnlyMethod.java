@@ -62,13 +62,15 @@ public final class LeaderOnlyMethod {
    * @param absence why the application does not campaign; empty if it does
    * @param isFakeLock whether a test decides who holds the name as a lock
    * @param hasParallelAsyncCalls the key {@code election.parallel-async-calls}
+   * @param isExclusive whether a call runs under the lock, or not at all (rule O13)
    */
   public record OnDemand(
       @Nullable Duration waitAtMost,
       BooleanSupplier awaitsStart,
       Supplier<Optional<Reason>> absence,
       BooleanSupplier isFakeLock,
-      BooleanSupplier hasParallelAsyncCalls) {}
+      BooleanSupplier hasParallelAsyncCalls,
+      BooleanSupplier isExclusive) {}
 
   /** Runs the body of a call that leads, as a fence does. */
   public interface Around {
@@ -137,7 +139,7 @@ public final class LeaderOnlyMethod {
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
     NameLock lock = lock();
     if (lock == null) {
-      if (!returnsStage) {
+      if (!returnsStage && !onDemand.isExclusive().getAsBoolean()) {
         awaitFirstDecision();
       }
       return call(beginUnderLeader(), body);
@@ -261,6 +263,9 @@ public final class LeaderOnlyMethod {
   }
 
   private GuardedCall beginUnderLeader() {
+    if (onDemand.isExclusive().getAsBoolean()) {
+      return beginWithoutLock();
+    }
     GuardedCall call = GuardedCall.begin(election, description);
     if (call.leads()) {
       warnOfLazyResult(false);
@@ -268,6 +273,26 @@ public final class LeaderOnlyMethod {
       logSkip();
     }
     return call;
+  }
+
+  /** O13: a leadership is no substitute for the lock. */
+  private GuardedCall beginWithoutLock() {
+    if (onDemand.isFakeLock().getAsBoolean()) {
+      String holder = "the test has given " + name + " to another replica";
+      return GuardedCall.busy(description, holder, election.leader().orElse(null));
+    }
+    Reason absence = onDemand.absence().get().orElse(null);
+    String cause;
+    if (absence == Reason.STOPPING) {
+      cause = "this replica is stopping";
+    } else if (absence != null) {
+      cause = "election.campaign=never";
+    } else if (onDemand.awaitsStart().getAsBoolean() || LeaderCalls.of(election) == null) {
+      cause = "the application has not started, so it has no locks yet";
+    } else {
+      cause = name + " has a lasting leader; give the lock a name of its own";
+    }
+    return GuardedCall.refused(description, cause, absence == null ? Reason.FOLLOWER : absence);
   }
 
   private void logSkip() {

@@ -1,7 +1,9 @@
 package io.election.framework.calls;
 
+import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.framework.internal.Guard;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -12,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Decides which uses of {@link LeaderOnly} are refused. Types are given by name, so that the rules
- * also serve a build that loads no class. Each problem is one line that names the method and the
- * remedy.
+ * Decides which uses of {@link LeaderOnly} and {@link Exclusive} are refused. Types are given by
+ * name, so that the rules also serve a build that loads no class. Each problem is one line that
+ * names the method and the remedy.
  */
 public final class LeaderOnlyRules {
 
@@ -80,17 +82,53 @@ public final class LeaderOnlyRules {
 
   /** Describes a method that is to be skipped and returns a value. */
   public String cannotBeSkipped(String method, String returned) {
-    String stages =
-        asynchronous.stream()
-            .map(type -> type.substring(type.lastIndexOf('.') + 1) + "<Void>")
-            .collect(Collectors.joining(", "));
     return refusal(
         method,
         "it returns "
             + returned
             + ", so a call could not be skipped where this node does not lead; let it return "
-            + ("void, " + stages).replaceFirst(", ([^,]*)$", " or $1")
+            + skippableTypes()
             + ", or write @LeaderOnly(onFollower = THROW)");
+  }
+
+  private String skippableTypes() {
+    return asynchronous.stream()
+        .map(type -> type.substring(type.lastIndexOf('.') + 1) + "<Void>")
+        .collect(Collectors.joining(", ", "void, ", ""))
+        .replaceFirst(", ([^,]*)$", " or $1");
+  }
+
+  /**
+   * Applies the rules of {@link Exclusive}. They come first, for each guarded method.
+   *
+   * @param guard the annotation that the framework has found
+   */
+  public Optional<String> problemOfLock(Class<?> bean, Method method, Guard guard) {
+    return whyNoLock(bean, method, guard).map(why -> refusal(describe(bean, method), true, why));
+  }
+
+  private Optional<String> whyNoLock(Class<?> bean, Method method, Guard guard) {
+    if (Guard.reaches(guard.isExclusive() ? LeaderOnly.class : Exclusive.class, bean, method)) {
+      return Optional.of(
+          "it is @LeaderOnly too, perhaps through its class, a supertype or another annotation; leave it only one of the two");
+    } else if (!guard.isExclusive()) {
+      return Optional.empty();
+    } else if (guard.name().isEmpty()) {
+      return Optional.of("its lock has no name; write @Exclusive(\"stock\")");
+    } else if (escapesCall(method.getReturnType())) {
+      return Optional.of(
+          "it returns a "
+              + method.getReturnType().getSimpleName()
+              + ", whose steps would run after the call and without the lock; do the work inside the method, and return its result, such as a List");
+    } else if (guard.onFollower() == OnFollower.SKIP && !canBeSkipped(method)) {
+      return Optional.of(
+          "it returns "
+              + method.getGenericReturnType().getTypeName()
+              + ", so a call could not be skipped; let it return "
+              + skippableTypes()
+              + ", or remove onBusy = SKIP");
+    }
+    return Optional.empty();
   }
 
   /**
@@ -111,7 +149,7 @@ public final class LeaderOnlyRules {
     String name = describe(bean, method);
     Optional<String> unreachable = whyNotIntercepted(method.getModifiers());
     if (unreachable.isPresent()) {
-      return Optional.of(refusal(name, unreachable.get()));
+      return Optional.of(refusal(bean, method, unreachable.get()));
     }
     return onFollower == OnFollower.SKIP && !canBeSkipped(method)
         ? Optional.of(cannotBeSkipped(name, method.getGenericReturnType().getTypeName()))
@@ -132,7 +170,17 @@ public final class LeaderOnlyRules {
 
   /** Returns the line that refuses a method or a class for this reason. */
   public static String refusal(String place, String reason) {
-    return place + " cannot be @LeaderOnly: " + reason;
+    return refusal(place, false, reason);
+  }
+
+  /** The same for either annotation. */
+  public static String refusal(String place, boolean isExclusive, String reason) {
+    return place + " cannot be " + (isExclusive ? "@Exclusive: " : "@LeaderOnly: ") + reason;
+  }
+
+  /** The same for the annotation that a loaded method has. */
+  public static String refusal(Class<?> bean, Method method, String reason) {
+    return refusal(describe(bean, method), Guard.reaches(Exclusive.class, bean, method), reason);
   }
 
   /** Names a method as all messages do: {@code org.acme.Billing.send()}. */

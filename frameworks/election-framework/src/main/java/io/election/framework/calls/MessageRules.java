@@ -1,9 +1,10 @@
 package io.election.framework.calls;
 
-import io.election.api.LeaderOnly;
+import io.election.api.Exclusive;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
 import io.election.api.log.QueuedLogger;
+import io.election.framework.internal.Guard;
 import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -36,13 +37,24 @@ public final class MessageRules {
 
   private MessageRules() {}
 
-  /** Returns whether a follower would skip a message, and so acknowledge it. */
-  public static boolean wouldDrop(LeaderOnly annotation) {
-    return annotation.onFollower() == OnFollower.SKIP;
+  /** Returns whether a guard is refused on a consumer. A skip would acknowledge the message. */
+  public static boolean isRefused(Guard guard) {
+    return guard.isExclusive() || guard.onFollower() == OnFollower.SKIP;
+  }
+
+  /** Returns the line that refuses a listener under the name of a lock. */
+  public static String refusalOfLock(Class<?> bean, Method method) {
+    return LeaderOnlyRules.refusal(
+        bean,
+        method,
+        "a message listener needs a lasting leader, and its name is a lock; remove the annotation, and let the listener call an @Exclusive method of another bean");
   }
 
   /** Returns the line that refuses a listener. The reason ends with a remedy. */
   public static String refusal(Class<?> bean, Method method, String reason) {
+    if (Guard.reaches(Exclusive.class, bean, method)) {
+      return refusalOfLock(bean, method);
+    }
     return LeaderOnlyRules.refusal(
         LeaderOnlyRules.describe(bean, method),
         "a follower would drop its messages, because "

@@ -32,7 +32,11 @@ public final class SelfCalls {
   private static final int BRIDGE = 0x40;
   private static final int SYNTHETIC = 0x1000;
 
-  private record Use(String description, String election, boolean isFenced) {}
+  private record Use(Class<?> bean, Method method, String election, boolean isFenced) {
+    String description() {
+      return LeaderOnlyRules.describe(bean, method);
+    }
+  }
 
   /**
    * The code of one method.
@@ -62,9 +66,7 @@ public final class SelfCalls {
     }
     elections.forEach(
         (method, election) ->
-            guarded.put(
-                signature(method),
-                new Use(LeaderOnlyRules.describe(bean, method), election, isFenced.test(method))));
+            guarded.put(signature(method), new Use(bean, method, election, isFenced.test(method))));
     // The proxy treats a bridge like the method behind it.
     for (Body body : bodies) {
       if ((body.access() & BRIDGE) != 0) {
@@ -194,7 +196,8 @@ public final class SelfCalls {
       problems.putIfAbsent(
           use,
           LeaderOnlyRules.refusal(
-              use.description(),
+              use.bean(),
+              use.method(),
               (name.equals("<init>") ? "the constructor" : name + "()")
                   + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean"));
     } else if (use != null && ofEntry != null && use.isFenced() && !ofEntry.isFenced()) {

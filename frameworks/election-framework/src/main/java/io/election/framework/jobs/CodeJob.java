@@ -64,6 +64,10 @@ final class CodeJob implements JobTimer {
     this.source = source;
   }
 
+  JobSpec spec() {
+    return spec;
+  }
+
   String election() {
     return spec.election();
   }

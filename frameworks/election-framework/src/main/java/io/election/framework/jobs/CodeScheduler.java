@@ -7,14 +7,17 @@ import io.election.tasks.internal.JobPlatform;
 import io.election.tasks.internal.JobRecords;
 import io.election.tasks.internal.JobThreads;
 import io.election.tasks.internal.JobTimer;
+import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +43,7 @@ public final class CodeScheduler implements LeaderScheduler {
   final Set<String> unrecordedRuns = ConcurrentHashMap.newKeySet();
 
   private final Function<String, Entered> entering;
+  private final Consumer<JobSpec> check;
   private final WeakValues<Entered> elections = new WeakValues<>();
   private final Map<String, CodeJob> jobs = new ConcurrentHashMap<>();
   private final AtomicBoolean hasHadJob = new AtomicBoolean();
@@ -47,12 +51,18 @@ public final class CodeScheduler implements LeaderScheduler {
   private volatile boolean hasStarted;
   private volatile boolean hasStopped;
 
-  /** Makes a scheduler that only collects jobs until {@link #start}. */
+  /**
+   * Makes a scheduler that only collects jobs until {@link #start}.
+   *
+   * @param check throws a {@code StartRefusedException} for a job that its name does not allow
+   */
   public CodeScheduler(
       JobGuards guards,
       SchedulerHost host,
       Function<String, Entered> entering,
-      Function<Election, Optional<JobRecords>> records) {
+      Function<Election, Optional<JobRecords>> records,
+      Consumer<JobSpec> check) {
+    this.check = check;
     this.guards = guards;
     this.host = host;
     this.entering = entering;
@@ -67,6 +77,7 @@ public final class CodeScheduler implements LeaderScheduler {
 
   /** Returns false if the id is taken. */
   boolean add(String id, CodeJob job) {
+    check.accept(job.spec());
     if (jobs.putIfAbsent(id, job) != null) {
       return false;
     }
@@ -111,6 +122,11 @@ public final class CodeScheduler implements LeaderScheduler {
   @Override
   public Set<String> ids() {
     return Set.copyOf(jobs.keySet());
+  }
+
+  /** Returns the declarations of its jobs. */
+  public Stream<JobSpec> declared() {
+    return jobs.values().stream().map(CodeJob::spec);
   }
 
   /** Returns whether it has collected a job of such an election, and has not started. */

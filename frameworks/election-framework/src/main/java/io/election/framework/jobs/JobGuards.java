@@ -7,6 +7,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.JobMetrics;
+import io.election.tasks.NameLock;
 import io.election.tasks.SuspensionAwareClock;
 import io.election.tasks.internal.JobRecords;
 import io.election.tasks.internal.JobSet;
@@ -42,17 +43,8 @@ public final class JobGuards implements AutoCloseable {
   /** The schedules that have had a warning. Thousands of jobs may share one. */
   private final Set<String> irregular = ConcurrentHashMap.newKeySet();
 
-  /** See {@link JobSet#JobSet}. */
-  public JobGuards(
-      Settings settings,
-      Supplier<JobMetrics> metrics,
-      Function<Election, Optional<JobRecords>> records,
-      Supplier<Optional<FenceStore>> fences) {
-    this(settings, metrics, records, fences, false);
-  }
-
   /**
-   * The same for a test.
+   * See {@link JobSet#JobSet}.
    *
    * @param isSteered whether only {@link StagedFirings} and operators fire the jobs
    */
@@ -78,7 +70,10 @@ public final class JobGuards implements AutoCloseable {
                 store == JobStoreChoice.JDBC,
                 settings.flag("election.schedule.share-former-records")),
             store == JobStoreChoice.NONE
-                ? election -> Optional.of(new JobRecords("", Optional.empty(), true))
+                ? election ->
+                    NameLock.isExclusive(election)
+                        ? records.apply(election)
+                        : Optional.of(new JobRecords("", Optional.empty(), true))
                 : records,
             fences);
     if (skew.compareTo(settings.drainTimeout()) > 0 && skew.toSeconds() > USUAL_SKEW_SECONDS) {
@@ -182,6 +177,11 @@ public final class JobGuards implements AutoCloseable {
   /** Removes the meters of a method, unless it still has a job. */
   void hide(String method) {
     meters.hide(method);
+  }
+
+  /** Returns the declarations of all jobs so far. */
+  public Stream<JobSpec> declared() {
+    return jobs.jobs().map(ScheduledJob::declared);
   }
 
   /** Returns the jobs, once the application has started. */

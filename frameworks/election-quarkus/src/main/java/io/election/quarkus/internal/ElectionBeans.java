@@ -3,7 +3,6 @@ package io.election.quarkus.internal;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Fenced;
-import io.election.api.LeaderOnly;
 import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
@@ -16,8 +15,11 @@ import io.election.framework.UsedElections;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
+import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
+import io.election.framework.internal.ExclusiveNames;
+import io.election.framework.internal.Guard;
 import io.election.framework.internal.RunFacts;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
@@ -38,9 +40,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +72,7 @@ public class ElectionBeans {
       Config config,
       @Any Instance<Election> elections,
       Instance<Elections> named,
+      Instance<NameUses> nameUses,
       Instance<TestKit.Scheduler> fakeScheduler,
       Instance<RunFacts> run) {
     this.application = new ApplicationElections(() -> description.get().otherWork(plainFirings));
@@ -76,8 +81,35 @@ public class ElectionBeans {
     this.named = named;
     this.fakeScheduler = fakeScheduler;
     application.fences().chooseRowsBy(() -> hasOwnElection() ? RunFacts.ORDINARY : run.get());
+    nameUses.forEach(this::addNames);
     // An election works as soon as it is injected, so the start may wait for whenLeader().
     application.start();
+  }
+
+  /** O13: notes the locks before any bean can enter their names. */
+  private void addNames(NameUses uses) {
+    ExclusiveNames names = application.exclusiveNames();
+    if (!uses.exclusive().isEmpty()) {
+      expanding(uses.exclusive(), (name, place) -> names.addGuarded(name, true, place));
+      expanding(uses.leaderOnly(), (name, place) -> names.addGuarded(name, false, place));
+      expanding(uses.lasting(), names::addLasting);
+    }
+  }
+
+  private void expanding(Map<String, String> places, BiConsumer<String, String> action) {
+    for (Map.Entry<String, String> use : places.entrySet()) {
+      try {
+        action.accept(expanded(use.getKey()), use.getValue());
+      } catch (IllegalArgumentException unusable) {
+        // The extension's check of the names refuses the start.
+      }
+    }
+  }
+
+  /** See {@link ApplicationElections#checkLocks}. */
+  public void checkLocks(Settings settings, RefusedMethods refusals) {
+    application.checkLocks(
+        settings, name -> application.declared(named.get(), name), List.of(), refusals);
   }
 
   /** Returns the runtime, and starts it at the first call. */
@@ -118,8 +150,15 @@ public class ElectionBeans {
   }
 
   /** Guards a method that has passed the rules. */
-  public LeaderOnlyMethod guard(Method method, LeaderOnly annotation, LeaderOnlyRules rules) {
-    String written = annotation.value();
+  public LeaderOnlyMethod guard(Method method, Guard annotation, LeaderOnlyRules rules) {
+    String written = annotation.name();
+    // The build has not seen the annotations of a library without an index.
+    application
+        .exclusiveNames()
+        .addGuarded(
+            name(written),
+            annotation.isExclusive(),
+            LeaderOnlyRules.describe(method.getDeclaringClass(), method));
     WaitAtMost wait = method.getAnnotation(WaitAtMost.class);
     LeaderOnlyMethod guard =
         application.guard(

@@ -3,6 +3,7 @@ package io.election.layers.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.fixtures.servers.SqlServer;
 import io.election.layers.JobBackend;
@@ -26,6 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,12 @@ public abstract class CombinationContract {
           "election.drain-timeout", DRAIN_TIMEOUT.toSeconds() + "s",
           "election.schedule.max-clock-skew", "0s");
 
+  /** The configuration for {@code @Exclusive} lanes, which need no key. */
+  public static final Map<String, String> EXCLUSIVE_KEYS =
+      KEYS.entrySet().stream()
+          .filter(key -> !key.getKey().equals("election.campaign"))
+          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
   /** A mixture has so many cases of each moment for each lane. */
   private static final Map<Moment, Integer> MIXTURE =
       Map.of(Moment.START, 1, Moment.STEADY, 12, Moment.OUTAGE, 4, Moment.STOP, 1);
@@ -61,6 +69,11 @@ public abstract class CombinationContract {
   private final List<Combination> pending = new ArrayList<>();
   private @Nullable Stage stage;
   private volatile String url = "";
+
+  /** Returns the application's configuration. */
+  protected Map<String, String> keys() {
+    return KEYS;
+  }
 
   /** Returns the kind of server that has the application's data by default. */
   protected abstract SqlServer.Kind database();
@@ -89,7 +102,10 @@ public abstract class CombinationContract {
   /** Returns the lanes, which are nested in the test. No name is a part of another one. */
   protected final List<Class<? extends Lane>> lanes() {
     return Stream.of(getClass().getDeclaredClasses())
-        .filter(type -> type.isAnnotationPresent(LeaderOnly.class))
+        .filter(
+            type ->
+                type.isAnnotationPresent(LeaderOnly.class)
+                    || type.isAnnotationPresent(Exclusive.class))
         .<Class<? extends Lane>>map(type -> type.asSubclass(Lane.class))
         .toList();
   }

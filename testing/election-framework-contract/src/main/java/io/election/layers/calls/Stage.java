@@ -2,6 +2,7 @@ package io.election.layers.calls;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderScheduler;
 import io.election.api.admin.ElectionAdmin;
@@ -41,7 +42,9 @@ final class Stage implements AutoCloseable {
     elsewhere =
         LeasedElections.using(backend::open).name("other").ttl(CombinationContract.TTL).open();
     for (Class<? extends Lane> type : framework.lanes()) {
-      lanes.put(type.getAnnotation(LeaderOnly.class).value(), framework.bean(type));
+      Exclusive lock = type.getAnnotation(Exclusive.class);
+      String name = lock != null ? lock.value() : type.getAnnotation(LeaderOnly.class).value();
+      lanes.put(name, framework.bean(type));
     }
   }
 

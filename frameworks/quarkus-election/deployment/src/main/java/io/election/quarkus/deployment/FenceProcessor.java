@@ -87,8 +87,7 @@ class FenceProcessor {
       bean.getInterceptedMethodsBindings()
           .forEach(
               (method, bindings) -> {
-                if (bindings.stream()
-                    .anyMatch(each -> each.name().equals(LeaderOnlyUses.LEADER_ONLY))) {
+                if (bindings.stream().anyMatch(LeaderOnlyGuard::isGuard)) {
                   guarded.add(method);
                 }
               });

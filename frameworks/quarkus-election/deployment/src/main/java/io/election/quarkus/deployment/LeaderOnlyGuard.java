@@ -1,21 +1,28 @@
 package io.election.quarkus.deployment;
 
+import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
+import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Inherited;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.DotName;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link LeaderOnly} that counts for a method: its own, or that of its class, which may
- * have it from a stereotype or from the class that it extends.
+ * Finds the {@link LeaderOnly} or {@code @Exclusive} that counts for a method: its own, or that of
+ * its class, which may have it from a stereotype or from the class that it extends.
  */
 final class LeaderOnlyGuard {
+
+  private static final DotName EXCLUSIVE = DotName.createSimple(Exclusive.class);
 
   private final IndexView index;
 
@@ -23,8 +30,30 @@ final class LeaderOnlyGuard {
     this.index = index;
   }
 
+  static boolean isGuard(AnnotationInstance annotation) {
+    return isExclusive(annotation) || annotation.name().equals(LeaderOnlyUses.LEADER_ONLY);
+  }
+
+  static boolean isExclusive(AnnotationInstance annotation) {
+    return annotation.name().equals(EXCLUSIVE);
+  }
+
+  /** Returns all uses of both annotations. On an interceptor, {@code @Exclusive} names no lock. */
+  static List<AnnotationInstance> all(IndexView index) {
+    return Stream.concat(
+            index.getAnnotations(LeaderOnlyUses.LEADER_ONLY).stream(),
+            index.getAnnotations(EXCLUSIVE).stream()
+                .filter(use -> !use.target().hasDeclaredAnnotation(Interceptor.class)))
+        .toList();
+  }
+
+  private static @Nullable AnnotationInstance declared(AnnotationTarget target) {
+    AnnotationInstance lock = target.declaredAnnotation(EXCLUSIVE);
+    return lock == null ? target.declaredAnnotation(LeaderOnlyUses.LEADER_ONLY) : lock;
+  }
+
   @Nullable AnnotationInstance of(MethodInfo method) {
-    AnnotationInstance own = method.declaredAnnotation(LeaderOnlyUses.LEADER_ONLY);
+    AnnotationInstance own = declared(method);
     return own == null ? of(method.declaringClass()) : own;
   }
 
@@ -34,7 +63,7 @@ final class LeaderOnlyGuard {
         method.declaredAnnotations().stream()
             .map(each -> index.getClassByName(each.name()))
             .filter(Objects::nonNull)
-            .map(binding -> binding.declaredAnnotation(LeaderOnlyUses.LEADER_ONLY));
+            .map(LeaderOnlyGuard::declared);
     return Stream.of(
             implied,
             Stream.ofNullable(of(method)),
@@ -47,7 +76,7 @@ final class LeaderOnlyGuard {
   private @Nullable AnnotationInstance of(ClassInfo declaring) {
     ClassInfo current = declaring;
     while (current != null) {
-      AnnotationInstance own = current.declaredAnnotation(LeaderOnlyUses.LEADER_ONLY);
+      AnnotationInstance own = declared(current);
       AnnotationInstance guard = own == null ? ofAnnotations(current, current != declaring) : own;
       if (guard != null) {
         return guard;
@@ -61,9 +90,9 @@ final class LeaderOnlyGuard {
     for (AnnotationInstance each : annotated.declaredAnnotations()) {
       ClassInfo stereotype = index.getClassByName(each.name());
       if (stereotype != null
-          && stereotype.hasDeclaredAnnotation(LeaderOnlyUses.LEADER_ONLY)
+          && declared(stereotype) != null
           && (!isInherited || stereotype.hasDeclaredAnnotation(Inherited.class))) {
-        return stereotype.declaredAnnotation(LeaderOnlyUses.LEADER_ONLY);
+        return declared(stereotype);
       }
     }
     return null;

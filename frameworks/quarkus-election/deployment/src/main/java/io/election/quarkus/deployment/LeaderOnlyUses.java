@@ -63,7 +63,7 @@ final class LeaderOnlyUses {
           .forEach(
               (method, bindings) -> {
                 for (AnnotationInstance binding : bindings) {
-                  if (binding.name().equals(LEADER_ONLY)) {
+                  if (LeaderOnlyGuard.isGuard(binding)) {
                     intercepted.add(method);
                     if (isSkipped(binding) && !canBeSkipped(method.returnType())) {
                       problems.add(cannotBeSkipped(bean, method));
@@ -72,18 +72,19 @@ final class LeaderOnlyUses {
                 }
               });
     }
-    for (AnnotationInstance use : index.getAnnotations(LEADER_ONLY)) {
+    for (AnnotationInstance use : LeaderOnlyGuard.all(index)) {
+      boolean isExclusive = LeaderOnlyGuard.isExclusive(use);
       if (use.target().kind() == AnnotationTarget.Kind.METHOD) {
         MethodInfo method = use.target().asMethod();
         if (!intercepted.contains(method)) {
           whyNotIntercepted(method)
-              .map(why -> refusal(method.declaringClass().name() + "." + method.name() + "()", why))
+              .map(why -> refusal(place(method), isExclusive, why))
               .ifPresent(problems::add);
         }
       } else if (use.target().kind() == AnnotationTarget.Kind.CLASS) {
         ClassInfo annotated = use.target().asClass();
         whyNoBean(annotated)
-            .map(why -> refusal(annotated.name().toString(), why))
+            .map(why -> refusal(annotated.name().toString(), isExclusive, why))
             .ifPresent(problems::add);
       }
     }
@@ -126,9 +127,11 @@ final class LeaderOnlyUses {
     return method.declaringClass().name() + "." + method.name() + "()";
   }
 
+  /** {@code ConsumerValidation} checks the result of a lock. */
   private static boolean isSkipped(AnnotationInstance binding) {
     AnnotationValue onFollower = binding.value("onFollower");
-    return onFollower == null || onFollower.asEnum().equals(OnFollower.SKIP.name());
+    return !LeaderOnlyGuard.isExclusive(binding)
+        && (onFollower == null || onFollower.asEnum().equals(OnFollower.SKIP.name()));
   }
 
   private static boolean canBeSkipped(Type returned) {

@@ -7,6 +7,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.MembersControl;
 import io.election.api.named.ElectionName;
 import io.election.quarkus.NameExpression;
+import io.election.quarkus.internal.NameUses;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.InjectionPointInfo;
@@ -56,7 +57,9 @@ final class NamedElectionUses {
   private final List<String> ofOwnElection = new ArrayList<>();
   private final List<String> ofMembers = new ArrayList<>();
   private final IndexView application;
-  private final Set<String> lasting;
+  private final Map<String, String> lasting;
+  private final Map<String, String> exclusive = new TreeMap<>();
+  private final Map<String, String> leaderOnly = new TreeMap<>();
 
   /**
    * @param beans what is injected and observed
@@ -79,12 +82,15 @@ final class NamedElectionUses {
             inWords(observer.getObserverMethod()));
       }
     }
-    lasting = Set.copyOf(places.keySet());
-    for (AnnotationInstance use : index.getAnnotations(LeaderOnlyUses.LEADER_ONLY)) {
+    lasting = new TreeMap<>(places);
+    for (AnnotationInstance use : LeaderOnlyGuard.all(index)) {
       addGuarded(use);
     }
     // Those that the application makes itself.
-    places.keySet().removeAll(namesOf(beans.getBeans()));
+    for (String name : namesOf(beans.getBeans())) {
+      places.remove(name);
+      lasting.put(name, "a bean of the application");
+    }
   }
 
   private static Set<String> namesOf(Collection<BeanInfo> beans) {
@@ -110,11 +116,16 @@ final class NamedElectionUses {
   private void addGuarded(AnnotationInstance use) {
     if (use.target().kind() == AnnotationTarget.Kind.METHOD) {
       MethodInfo method = use.target().asMethod();
-      add(nameIn(use), method.declaringClass().name(), inWords(method));
+      addGuarded(use, method.declaringClass().name(), inWords(method));
     } else if (use.target().kind() == AnnotationTarget.Kind.CLASS) {
       DotName guarded = use.target().asClass().name();
-      add(nameIn(use), guarded, guarded.toString());
+      addGuarded(use, guarded, guarded.toString());
     }
+  }
+
+  private void addGuarded(AnnotationInstance use, DotName where, String place) {
+    add(nameIn(use), where, place);
+    (LeaderOnlyGuard.isExclusive(use) ? exclusive : leaderOnly).putIfAbsent(nameIn(use), place);
   }
 
   private static String inWords(MethodInfo method) {
@@ -149,7 +160,12 @@ final class NamedElectionUses {
 
   /** Returns whether a name is injected or observed, and so needs a lasting leader. */
   boolean isLasting(String name) {
-    return lasting.contains(name);
+    return lasting.containsKey(name);
+  }
+
+  /** Returns the uses that decide whether a name can be a lock. */
+  NameUses ofNames() {
+    return new NameUses(exclusive, leaderOnly, lasting);
   }
 
   /** Returns the places that inject the control of a member. */

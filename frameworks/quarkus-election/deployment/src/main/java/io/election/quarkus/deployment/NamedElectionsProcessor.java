@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.lease.LeaseBackendFactory;
 import io.election.api.lease.LeaseBackendProvider;
+import io.election.quarkus.internal.NameUses;
 import io.election.quarkus.runtime.CallWaits;
 import io.election.quarkus.runtime.ClientLifecycle;
 import io.election.quarkus.runtime.ElectionRecorder;
@@ -77,6 +78,13 @@ class NamedElectionsProcessor {
             problem ->
                 errors.produce(new ValidationErrorBuildItem(new IllegalStateException(problem))));
     uses.places().keySet().forEach(name -> beans.produce(election(name, uses.isLasting(name))));
+    NameUses names = uses.ofNames();
+    beans.produce(
+        SyntheticBeanBuildItem.configure(NameUses.class)
+            .scope(Singleton.class)
+            .unremovable()
+            .runtimeValue(recorder.nameUses(names.exclusive(), names.leaderOnly(), names.lasting()))
+            .done());
     beans.produce(
         SyntheticBeanBuildItem.configure(CallWaits.class)
             .scope(Singleton.class)

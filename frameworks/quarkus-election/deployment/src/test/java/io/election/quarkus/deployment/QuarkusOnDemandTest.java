@@ -12,6 +12,8 @@ import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
+import io.election.layers.LockContract;
+import io.election.layers.LockWork;
 import io.election.layers.OnDemandContract;
 import io.election.layers.OnDemandWork;
 import io.quarkus.arc.Arc;
@@ -55,6 +57,8 @@ class QuarkusOnDemandTest extends OnDemandContract {
           .withApplicationRoot(
               classes ->
                   classes.addClasses(
+                      LockContract.class,
+                      LockWork.class,
                       OnDemandContract.class,
                       JobBackend.class,
                       OnDemandWork.class,

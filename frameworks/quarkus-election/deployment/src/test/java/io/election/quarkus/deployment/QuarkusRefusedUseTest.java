@@ -2,6 +2,7 @@ package io.election.quarkus.deployment;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.election.layers.RefusedLock;
 import io.election.layers.RefusedUse;
 import io.quarkus.test.QuarkusUnitTest;
 import java.util.Objects;
@@ -17,10 +18,15 @@ class QuarkusRefusedUseTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(
-              classes ->
-                  Stream.of(RefusedUse.values()).forEach(use -> classes.addClass(use.bean())))
+              classes -> {
+                Stream.of(RefusedUse.values()).forEach(use -> classes.addClass(use.bean()));
+                classes.addClass(RefusedLock.class);
+              })
           .assertException(
-              refusal -> Stream.of(RefusedUse.values()).forEach(use -> use.check(text(refusal))));
+              refusal -> {
+                Stream.of(RefusedUse.values()).forEach(use -> use.check(text(refusal)));
+                RefusedLock.check(text(refusal));
+              });
 
   private static String text(Throwable refusal) {
     return Stream.concat(

@@ -1,6 +1,7 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.log.QueuedLogger;
+import io.election.quarkus.internal.NameUses;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.RuntimeValue;
 import io.quarkus.runtime.ShutdownContext;
@@ -66,6 +67,12 @@ public class ElectionRecorder {
   public RuntimeValue<CallWaits> callWaits(
       Map<String, String> byPlace, Map<String, String> elections) {
     return new RuntimeValue<>(new CallWaits(byPlace, elections));
+  }
+
+  /** See {@link NameUses}. */
+  public RuntimeValue<NameUses> nameUses(
+      Map<String, String> exclusive, Map<String, String> leaderOnly, Map<String, String> lasting) {
+    return new RuntimeValue<>(new NameUses(exclusive, leaderOnly, lasting));
   }
 
   /** See {@link JobElections}. */

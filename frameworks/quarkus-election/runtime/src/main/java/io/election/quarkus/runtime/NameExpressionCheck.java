@@ -37,6 +37,16 @@ public class NameExpressionCheck {
     StartRefused.throwAny(refusals);
   }
 
+  /** After the application's observers have scheduled their jobs, and before it campaigns. */
+  void checkLocks(
+      @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER - 1) StartupEvent startup,
+      ElectionBeans beans,
+      Config config) {
+    RefusedMethods refusals = new RefusedMethods();
+    beans.checkLocks(KeyValues.unchecked(config), refusals);
+    StartRefused.throwAny(refusals);
+  }
+
   void checkCampaign(
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
       ElectionUses uses,

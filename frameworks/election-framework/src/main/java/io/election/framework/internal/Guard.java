@@ -1,0 +1,85 @@
+package io.election.framework.internal;
+
+import io.election.api.Exclusive;
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.framework.calls.MessageRules;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a {@link LeaderOnly} or an {@link Exclusive}.
+ *
+ * @param name as it is written; empty for the default election
+ * @param onFollower for a lock, what a call does if the lock is busy
+ */
+public record Guard(String name, OnFollower onFollower, boolean isExclusive) {
+
+  /** The two annotations. */
+  public static final List<Class<? extends Annotation>> TYPES =
+      List.of(Exclusive.class, LeaderOnly.class);
+
+  /** Reads an annotation. The result is empty if it is neither of the two. */
+  public static Optional<Guard> of(@Nullable Annotation annotation) {
+    if (annotation instanceof Exclusive lock) {
+      boolean skips = lock.onBusy() == Exclusive.OnBusy.SKIP;
+      return Optional.of(new Guard(lock.value(), skips ? OnFollower.SKIP : OnFollower.THROW, true));
+    }
+    return annotation instanceof LeaderOnly leader
+        ? Optional.of(new Guard(leader.value(), leader.onFollower(), false))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether an annotation reaches a method in any way that one of the frameworks follows:
+   * on the method, on one that it overrides, on a type of the bean, or inside another annotation.
+   */
+  public static boolean reaches(Class<? extends Annotation> kind, Class<?> bean, Method method) {
+    Set<Class<?>> seen = new HashSet<>();
+    return MessageRules.supertypes(bean)
+        .flatMap(type -> Stream.<AnnotatedElement>concat(Stream.of(type), versions(method, type)))
+        .anyMatch(element -> carries(element, kind, seen));
+  }
+
+  private static boolean carries(AnnotatedElement element, Class<?> kind, Set<Class<?>> seen) {
+    return Stream.of(element.getDeclaredAnnotations())
+        .map(Annotation::annotationType)
+        .anyMatch(type -> type == kind || (seen.add(type) && carries(type, kind, seen)));
+  }
+
+  /** Returns the method itself, or those that it overrides, among the methods of one type. */
+  private static Stream<Method> versions(Method method, Class<?> type) {
+    try {
+      return Stream.of(type.getDeclaredMethods())
+          .filter(other -> other.equals(method) || overrides(method, other));
+    } catch (NoClassDefFoundError optionalDependency) {
+      return Stream.empty();
+    }
+  }
+
+  private static boolean overrides(Method method, Method other) {
+    return other.getDeclaringClass() != method.getDeclaringClass()
+        && !Modifier.isPrivate(other.getModifiers())
+        && other.getName().equals(method.getName())
+        && other.getParameterCount() == method.getParameterCount()
+        && IntStream.range(0, method.getParameterCount())
+            .allMatch(index -> accepts(other, index, method.getParameterTypes()[index]));
+  }
+
+  /** An override may narrow a parameter whose type is a variable. */
+  private static boolean accepts(Method method, int index, Class<?> parameter) {
+    Class<?> erased = method.getParameterTypes()[index];
+    return erased == parameter
+        || (!(method.getGenericParameterTypes()[index] instanceof Class)
+            && erased.isAssignableFrom(parameter));
+  }
+}
