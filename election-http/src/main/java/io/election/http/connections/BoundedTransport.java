@@ -6,11 +6,14 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
 import io.quarkus.runtime.LaunchMode;
 import io.vertx.core.impl.VertxBuilder;
 import io.vertx.core.impl.transports.JDKTransport;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.spi.VertxServiceProvider;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The sockets of the JDK, where every connection is given its deadline before all else. Neither
@@ -23,6 +26,7 @@ public final class BoundedTransport extends JDKTransport implements VertxService
 
   private final int limit = ConnectionLimit.ofThisProcess().all();
   private final Gate gate = new Gate(new OpenConnections(limit));
+  private final Map<EventLoop, HandshakeQueue> handshakes = new ConcurrentHashMap<>();
 
   @Override
   public void init(VertxBuilder builder) {
@@ -40,8 +44,23 @@ public final class BoundedTransport extends JDKTransport implements VertxService
           @Override
           protected void initChannel(Channel acceptor) {
             acceptor.pipeline().addLast(new AcceptPause(), new AcceptThrottle(limit), gate);
+            if (options.isSsl()) {
+              acceptor.pipeline().addLast(new TlsGate());
+            }
           }
         });
+  }
+
+  /** Lets each connection of a server with TLS wait in the queue of its event loop. */
+  private final class TlsGate extends ChannelInboundHandlerAdapter {
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+      ((Channel) accepted)
+          .pipeline()
+          .addLast(new HandshakeHold(loop -> handshakes.computeIfAbsent(loop, HandshakeQueue::of)));
+      context.fireChannelRead(accepted);
+    }
   }
 
   /** Stands where a server accepts connections. */

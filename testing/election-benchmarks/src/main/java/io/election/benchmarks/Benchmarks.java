@@ -15,6 +15,7 @@ public final class Benchmarks {
         load         requests, half-open connections and watchers on the leader
         names        many named elections, beside etcd's leases; with --limit-from SESSIONS,
                      the most sessions that outlast a crash
+        recovery     how long a crowd of real clients needs to lead again after a fault
         followers    the cost of standbys with listeners, in a small and a large table
         engines      fail-over of clients on each engine
         guest        many names on a distant server, and a locked row
@@ -50,6 +51,7 @@ public final class Benchmarks {
             new NamedElectionsBenchmark(options).run();
           }
         }
+        case "recovery" -> new RecoveryBenchmark(options).run();
         case "followers" -> new FollowersBenchmark(options).run();
         case "engines" -> new EnginesBenchmark(options).run();
         case "guest" -> new GuestBenchmark(options).run();

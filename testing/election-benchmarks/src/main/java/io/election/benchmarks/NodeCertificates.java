@@ -48,6 +48,19 @@ record NodeCertificates(Path directory) {
     LoggedProcess.run(directory, command);
   }
 
+  /** The file with the certificates of all nodes. */
+  Path trusted() {
+    return directory.resolve(TRUSTED);
+  }
+
+  /** Gives each node a new certificate for its key, which the trusted one then vouches for. */
+  void renew() {
+    for (int node : ProcessCluster.NODES) {
+      String name = "node-" + node;
+      keytool(directory, name, "-selfcert -validity 30 -ext san=ip:127.0.0.1,dns:" + name);
+    }
+  }
+
   List<String> settings() {
     return List.of(
         "election.security.tls-configuration=peers",

@@ -1,0 +1,105 @@
+package io.election.benchmarks;
+
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** Runs a {@link CrowdProcess} on one core, and notes when its clients lead. Thread-safe. */
+final class Crowd implements AutoCloseable {
+
+  static final int CORE = 1;
+
+  /** The clients have recovered when all have led for longer than a lease from before a fault. */
+  private static final Duration CALM = CrowdProcess.TTL.plusSeconds(1);
+
+  private static final int LOOKS_BETWEEN_REPORTS = 25;
+
+  private final int clients;
+  private final Path log = Files.createTempFile("election-crowd", ".log");
+  private final LoggedProcess process;
+  private int leading;
+  private int fewest;
+  private long faultNanos = System.nanoTime();
+  private long changedNanos = faultNanos;
+
+  /**
+   * Starts the process, whose clients then join.
+   *
+   * @param classesFirst a class path that replaces classes of this version, or nothing
+   * @param authority the file that vouches for the nodes, or nothing
+   */
+  Crowd(String classesFirst, String engine, int clients, String urls, String authority)
+      throws IOException {
+    this.clients = clients;
+    String path = System.getProperty("java.class.path");
+    List<String> command =
+        List.of(
+            LocalHost.jdk("java"),
+            "-XX:TieredStopAtLevel=1",
+            "-Xms1g",
+            "-cp",
+            classesFirst.isEmpty() ? path : classesFirst + File.pathSeparator + path,
+            CrowdProcess.class.getName(),
+            engine,
+            String.valueOf(clients),
+            urls,
+            authority);
+    process =
+        LoggedProcess.reporting(
+            Programs.pinned(CORE, command), log, (crowd, line) -> note(Integer.parseInt(line)));
+  }
+
+  private synchronized void note(int count) {
+    leading = count;
+    fewest = Math.min(fewest, count);
+    changedNanos = System.nanoTime();
+  }
+
+  /** Waits until all clients have joined and lead. */
+  void awaitCalm() throws InterruptedException {
+    if (awaitRecovery(Duration.ofSeconds(30 + clients / 4)).isEmpty()) {
+      throw new IllegalStateException("the clients are too many even without a fault");
+    }
+  }
+
+  synchronized void faultBegins() {
+    fewest = leading;
+    faultNanos = System.nanoTime();
+    changedNanos = faultNanos;
+  }
+
+  /** Returns the seconds from the fault until all clients led again; nothing after the limit. */
+  OptionalDouble awaitRecovery(Duration limit) throws InterruptedException {
+    for (int look = 1; ; look++) {
+      process.assertAlive();
+      synchronized (this) {
+        if (look % LOOKS_BETWEEN_REPORTS == 0) {
+          Markdown.progress("clients that lead", leading, clients);
+        }
+        if (leading == clients && Samples.millisSince(changedNanos) > CALM.toMillis()) {
+          return OptionalDouble.of((changedNanos - faultNanos) / 1e9);
+        } else if (leading < clients && Samples.millisSince(faultNanos) > limit.toMillis()) {
+          return OptionalDouble.empty();
+        }
+      }
+      Thread.sleep(200);
+    }
+  }
+
+  /** Returns the most clients that did not lead at one time since the fault. */
+  synchronized int mostLost() {
+    return clients - fewest;
+  }
+
+  @Override
+  public void close() {
+    process.close();
+    LocalHost.delete(log);
+  }
+}
