@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ record CheckedRoute(
           try {
             checkIfDue(standIn, timeout);
           } catch (UncheckedIOException unanswered) {
-            throw new NotServed(unanswered.getCause());
+            throw new NotServed(Objects.requireNonNull(unanswered.getCause()));
           } catch (NodeException refused) {
             throw new NotServed(refused);
           }

@@ -1,8 +1,7 @@
 package org.acme;
 
+import io.election.api.Exclusive;
 import io.election.api.Fenced;
-import io.election.api.LeaderOnly;
-import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import org.slf4j.Logger;
@@ -30,7 +29,7 @@ public class OrderController {
   }
 
   @PostMapping("/orders/{tenant}")
-  @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
+  @Exclusive("stock")
   @WaitAtMost("2s")
   @Fenced
   @Transactional
@@ -45,7 +44,7 @@ public class OrderController {
 
   /** Commits an order after 15 seconds, which leaves you time to freeze this replica. */
   @PostMapping("/slow-orders/{tenant}")
-  @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
+  @Exclusive("stock")
   @Fenced
   @Transactional
   ResponseEntity<String> slowOrder(@PathVariable("tenant") String tenant)
