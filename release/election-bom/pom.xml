@@ -5,7 +5,7 @@
   <!-- It has no parent: the parent imports it. -->
   <groupId>io.election</groupId>
   <artifactId>election-bom</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
 
   <name>Election: versions</name>
