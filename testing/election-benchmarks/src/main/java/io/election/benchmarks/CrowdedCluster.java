@@ -87,7 +87,7 @@ final class CrowdedCluster implements AutoCloseable {
         certificates == null ? Map.of("ELECTION_PASSWORD", CrowdProcess.PASSWORD) : Map.of();
     LoggedProcess run =
         LoggedProcess.start(
-            nodes.log(1).getParent(), environment, Programs.pinned(Crowd.CORE, command));
+            nodes.log(1).resolveSibling("."), environment, Programs.pinned(Crowd.CORE, command));
     runs.add(run);
     run.await(() -> hasProgram(run));
   }
