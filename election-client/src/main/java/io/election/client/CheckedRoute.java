@@ -53,7 +53,10 @@ record CheckedRoute(
     InetAddress address = standIn == null ? null : standIn.address();
     ClusterCheck check = new ClusterCheck(url, names.clusterId(), first, trusted, patience);
     if (address != null && !names.isProvenAt(url, address)) {
-      check.requireMember(exactly(standIn, connectTimeout), "the node ");
+      check.requireMember(
+          exactly(standIn, connectTimeout),
+          "the node ",
+          status -> names.listsAnotherMember(url, status));
     } else if (names.isDoubted(url)) {
       check.requireAdmitted(exactly(standIn, connectTimeout), names);
     } else {

@@ -37,16 +37,20 @@ record ClusterCheck(
   void requireAtRemembered(StandIn standIn) throws NodeException {
     requireMember(
         Route.to(standIn),
-        ConnectionFault.UNKNOWN_HOST.words() + ", and the node at its last address ");
+        ConnectionFault.UNKNOWN_HOST.words() + ", and the node at its last address ",
+        status -> false);
   }
 
   /**
    * Many clusters keep the default id, so the node must also have the host name.
    *
    * @param subject begins the message of a refusal
+   * @param isKnown whether a status with another host name is a member's
    */
-  void requireMember(Route route, String subject) throws NodeException {
-    Predicate<NodeStatus> isStranger = status -> !(isOfCluster(status) && hasHost(status, url));
+  void requireMember(Route route, String subject, Predicate<NodeStatus> isKnown)
+      throws NodeException {
+    Predicate<NodeStatus> isStranger =
+        status -> !(isOfCluster(status) && (hasHost(status, url) || isKnown.test(status)));
     NodeReply reply = ask(route, isStranger);
     if (reply instanceof Answered node && isStranger.test(node.status())) {
       throw failure(subject + "has another name or belongs to another cluster");
@@ -62,7 +66,8 @@ record ClusterCheck(
 
   /** At a member's usual address only the name counts, and a status that cannot be read passes. */
   void requireAdmitted(Route route, MemberNames names) throws NodeException {
-    NodeReply reply = ask(route, status -> !hasHost(status, url));
+    NodeReply reply =
+        ask(route, status -> !hasHost(status, url) && !names.listsAnotherMember(url, status));
     if (reply instanceof Answered node && !names.admits(url, node.status())) {
       throw hasAnotherName(url);
     }

@@ -112,6 +112,16 @@ final class MemberNames {
     }
   }
 
+  /**
+   * Whether the node has the cluster id, and lists a known member besides the one at this URL. A
+   * member may call itself otherwise than its peers do, but a stranger lists none of them.
+   */
+  synchronized boolean listsAnotherMember(URI url, NodeStatus status) {
+    return Objects.equals(clusterId, status.clusterId())
+        && SearchDriver.membersIn(url, status).stream()
+            .anyMatch(member -> !member.equals(url) && listed.contains(member));
+  }
+
   /** Records an answer that the client has believed, so it need not follow a stranger. */
   synchronized void answered() {
     refusesSinceNanos = null;
@@ -128,6 +138,9 @@ final class MemberNames {
     }
     if (ClusterCheck.hasHost(status, url)) {
       clusterId = status.clusterId();
+      return true;
+    }
+    if (listsAnotherMember(url, status)) {
       return true;
     }
     // The leader may have been given a new address, or have been removed a moment ago.

@@ -122,6 +122,19 @@ class WrongNodeTest {
   }
 
   @Test
+  void aMemberMayCallItselfOtherwiseThanItsPeersDo() throws Exception {
+    LeaderLine line = attached(leads(first, "local", n1, n2), "http://" + n1, "http://" + n2);
+    refers(first, n2);
+
+    leads(second, "other", "n3.test:" + second.port(), n1);
+    assertThatThrownBy(() -> line.ask(ATTACH)).isInstanceOf(NodeException.class);
+    assertThat(paths(second)).containsOnly(STATUS);
+
+    leads(second, "local", "n3.test:" + second.port(), n1);
+    assertThat(line.ask(ATTACH)).isInstanceOf(Attached.class);
+  }
+
+  @Test
   void theReferralOfAStrangerIsIgnored() throws Exception {
     LeaderLine line = attached(leads(first, "local", n1), "http://" + n1);
     String itsLeader = "other.test:" + second.port();
