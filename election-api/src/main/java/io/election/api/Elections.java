@@ -44,7 +44,8 @@ public interface Elections {
   /**
    * Takes part no more, and ends a {@link #watch}. A running lock or a partition of a watched name
    * goes on. If this replica leads, its tasks are interrupted. The next one leads when they and the
-   * running calls have ended, or at the drain timeout. Returns at once.
+   * running calls have ended, or at the drain timeout. Returns at once. It has no effect on a name
+   * that is {@link Exclusive}.
    */
   void leave(String name);
 

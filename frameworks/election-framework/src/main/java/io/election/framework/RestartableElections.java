@@ -330,6 +330,10 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized void leave(String name) {
+    // O13: election(name) is refused, so nothing could enter this lock again.
+    if (exclusive.contains(name)) {
+      return;
+    }
     List<RestartableElection> left =
         Stream.of(entered.remove(name), watched.remove(name)).filter(Objects::nonNull).toList();
     forgetIfUnused(name);

@@ -125,6 +125,9 @@ public abstract class ExclusiveContract extends LockContract {
     whileHeldElsewhere(() -> await(() -> watched.leader().isPresent()));
     await(() -> !isHeld());
     assertStillALock();
+
+    elections.leave(NAME);
+    assertStillALock();
   }
 
   @Test
