@@ -7,6 +7,7 @@ import io.netty.util.internal.PlatformDependent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -15,7 +16,10 @@ import jakarta.interceptor.Interceptor;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
-/** Lets BoringSSL serve HTTPS, whose handshakes are cheaper. Without the key, nothing is loaded. */
+/**
+ * Chooses what serves HTTPS: BoringSSL, whose handshakes are cheaper, or the JDK. Without the key,
+ * nothing is loaded.
+ */
 @Singleton
 class NativeTls implements HttpServerOptionsCustomizer {
 
@@ -69,6 +73,9 @@ class NativeTls implements HttpServerOptionsCustomizer {
   public void customizeHttpsServer(HttpServerOptions options) {
     if (isLoaded) {
       options.setSslEngineOptions(new OpenSSLEngineOptions());
+    } else if (options.getSslEngineOptions() == null) {
+      // N31: the JDK's handshake takes so long that heartbeats must not wait behind it.
+      options.setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true));
     }
   }
 }

@@ -6,14 +6,11 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoop;
 import io.quarkus.runtime.LaunchMode;
 import io.vertx.core.impl.VertxBuilder;
 import io.vertx.core.impl.transports.JDKTransport;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.spi.VertxServiceProvider;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The sockets of the JDK, where every connection is given its deadline before all else. Neither
@@ -26,7 +23,8 @@ public final class BoundedTransport extends JDKTransport implements VertxService
 
   private final int limit = ConnectionLimit.ofThisProcess().all();
   private final Gate gate = new Gate(new OpenConnections(limit));
-  private final Map<EventLoop, HandshakeQueue> handshakes = new ConcurrentHashMap<>();
+  private final HandshakeQueue handshakes =
+      new HandshakeQueue(Runtime.getRuntime().availableProcessors(), System::nanoTime);
 
   @Override
   public void init(VertxBuilder builder) {
@@ -51,14 +49,12 @@ public final class BoundedTransport extends JDKTransport implements VertxService
         });
   }
 
-  /** Lets each connection of a server with TLS wait in the queue of its event loop. */
+  /** Lets each connection of a server with TLS wait for its handshake. */
   private final class TlsGate extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
-      ((Channel) accepted)
-          .pipeline()
-          .addLast(new HandshakeHold(loop -> handshakes.computeIfAbsent(loop, HandshakeQueue::of)));
+      ((Channel) accepted).pipeline().addLast(new HandshakeHold(handshakes));
       context.fireChannelRead(accepted);
     }
   }

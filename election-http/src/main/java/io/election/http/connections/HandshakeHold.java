@@ -1,61 +1,101 @@
 package io.election.http.connections;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.EventLoop;
-import java.io.ByteArrayOutputStream;
-import java.util.function.Function;
+import io.netty.channel.ChannelPromise;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the first bytes of a connection from TLS until its turn in the {@link HandshakeQueue}. The
- * connection is still read, so that its end is noticed. Its {@link RequestDeadline} runs, and its
- * {@link BufferMeter} has counted the bytes.
+ * Keeps a connection's ClientHello from TLS until its turn in the {@link HandshakeQueue}. The turn
+ * ends when TLS answers, because the costly part is then done.
+ *
+ * <p>The connection is still read, so that its end is noticed. Its {@link RequestDeadline} runs,
+ * and its {@link BufferMeter} has counted the bytes.
  */
-final class HandshakeHold extends ChannelInboundHandlerAdapter {
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the pipeline.
+final class HandshakeHold extends ChannelDuplexHandler {
 
-  /** A connection that has sent more does not wait. A client's first message is far shorter. */
+  /** A connection that has sent more does not wait. A ClientHello is far shorter. */
   static final int MOST_BYTES = 16 * 1024;
 
-  private final Function<EventLoop, HandshakeQueue> queues;
-  private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+  // RFC 8446, sections 4 and 5.1.
+  private static final int HANDSHAKE_RECORD = 22;
+  private static final int RECORD_HEADER = 5;
+  private static final int MESSAGE_HEADER = 4;
+
+  private final HandshakeQueue queue;
+
+  /** Null once TLS has these bytes. */
+  private @Nullable ByteBuf held = Unpooled.buffer(0);
+
   private HandshakeQueue.@Nullable Place place;
 
-  HandshakeHold(Function<EventLoop, HandshakeQueue> queues) {
-    this.queues = queues;
+  HandshakeHold(HandshakeQueue queue) {
+    this.queue = queue;
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    ByteBuf bytes = (ByteBuf) message;
-    held.writeBytes(ByteBufUtil.getBytes(bytes));
-    bytes.release();
-    if (place == null) {
-      place = queues.apply(context.channel().eventLoop()).add(() -> passOn(context));
+    if (held == null) {
+      context.fireChannelRead(message);
+      return;
     }
-    if (held.size() > MOST_BYTES) {
-      place.leave();
+    held.writeBytes((ByteBuf) message);
+    ((ByteBuf) message).release();
+    if (held.readableBytes() > MOST_BYTES || !mayWait(held)) {
+      context.pipeline().remove(this);
       passOn(context);
+    } else if (place == null && hasWholeRecord(held)) {
+      // The loop reads its connections before a scheduled task, but not before an executed one.
+      Runnable start = () -> passOn(context);
+      place = queue.add(() -> context.executor().schedule(start, 0, TimeUnit.NANOSECONDS));
+    }
+  }
+
+  /** TLS need not answer anything but a whole message, and the turn would then not end. */
+  private static boolean mayWait(ByteBuf bytes) {
+    return !hasHeaders(bytes)
+        || (bytes.getByte(0) == HANDSHAKE_RECORD
+            && MESSAGE_HEADER + bytes.getUnsignedMedium(RECORD_HEADER + 1) == recordLength(bytes));
+  }
+
+  private static boolean hasWholeRecord(ByteBuf bytes) {
+    return hasHeaders(bytes) && bytes.readableBytes() >= RECORD_HEADER + recordLength(bytes);
+  }
+
+  private static boolean hasHeaders(ByteBuf bytes) {
+    return bytes.readableBytes() >= RECORD_HEADER + MESSAGE_HEADER;
+  }
+
+  private static int recordLength(ByteBuf bytes) {
+    return bytes.getUnsignedShort(RECORD_HEADER - Short.BYTES);
+  }
+
+  private void passOn(ChannelHandlerContext context) {
+    ByteBuf bytes = held;
+    // Netty reports the end of a connection in a later task, which may come after this one.
+    if (bytes != null && context.channel().isActive()) {
+      held = null;
+      context.fireChannelRead(bytes).fireChannelReadComplete();
     }
   }
 
   @Override
-  public void channelInactive(ChannelHandlerContext context) {
-    if (place != null) {
-      place.leave();
+  public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+    if (held == null) {
+      context.pipeline().remove(this);
     }
-    context.fireChannelInactive();
+    context.write(message, promise);
   }
 
-  private void passOn(ChannelHandlerContext context) {
-    // Netty reports the end of a connection in a later task, which may come after this turn.
-    if (context.channel().isActive()) {
-      context.pipeline().remove(this);
-      context.fireChannelRead(Unpooled.wrappedBuffer(held.toByteArray()));
-      context.fireChannelReadComplete();
+  /** Netty also calls this when the connection has been closed. */
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    if (place != null) {
+      place.leave();
     }
   }
 }

@@ -5,7 +5,8 @@
  *
  * <p>HTTP servers bound what is read; this bounds how slowly. A connection has a {@link
  * io.election.http.connections.RequestDeadline} from the moment it is accepted, before any TLS, and
- * {@link io.election.http.connections.OpenConnections} knows all of them.
+ * {@link io.election.http.connections.OpenConnections} knows all of them. With TLS, it then waits
+ * in the {@link io.election.http.connections.HandshakeQueue}.
  */
 @NullMarked
 package io.election.http.connections;

@@ -8,107 +8,142 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.EventLoop;
-import io.netty.channel.SelectStrategy;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.channel.nio.NioEventLoopGroup;
-import java.nio.channels.spi.SelectorProvider;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HandshakeQueueTest {
 
-  private final List<Runnable> tasks = new ArrayList<>();
+  private final List<EmbeddedChannel> all = new ArrayList<>();
+  private final Queue<EmbeddedChannel> unanswered = new ArrayDeque<>();
+
+  /** The letters of each read that has reached TLS. */
   private final List<String> started = new ArrayList<>();
+
   private final BufferBudget budget = new BufferBudget(10_000);
   private final OpenConnections connections = new OpenConnections(1_000);
   private long nowNanos;
-  private final HandshakeQueue queue = new HandshakeQueue(tasks::add, () -> nowNanos);
+  private HandshakeQueue queue = new HandshakeQueue(1, () -> nowNanos);
 
   @Test
-  void eachTurnStartsOneHandshakeInTheOrderOfArrival() {
-    Stream.of("a", "b", "c").forEach(this::connect);
-    turns(1);
+  void onlySoManyRunAtOnceInTheOrderOfArrival() {
+    queue = new HandshakeQueue(2, () -> nowNanos);
+    Stream.of("a", "b", "c", "d").forEach(this::connect);
     nowNanos += LONG_WAIT.toNanos() - 1;
-    assertThat(started).as("before the loop has read again").isEmpty();
+    assertThat(started).containsExactly("a", "b");
 
-    turns(1);
-    assertThat(started).containsExactly("a");
-    turns(2);
+    answer(1);
     assertThat(started).containsExactly("a", "b", "c");
-    assertThat(tasks).as("an empty queue costs nothing").isEmpty();
+    answer(3);
+    Stream.of("e", "f", "g").forEach(this::connect);
+    assertThat(started).containsExactly("a", "b", "c", "d", "e", "f");
   }
 
   @Test
-  void afterALongWaitTheNewestGoFirstExceptInEachFourthTurn() {
-    Stream.of("a", "b", "c", "d", "e", "f", "g", "h", "i").forEach(this::connect);
+  void afterALongWaitTheNewestGoFirstExceptInEachEighthTurn() {
+    "abcdefghijk".chars().mapToObj(Character::toString).forEach(this::connect);
     nowNanos += LONG_WAIT.toNanos();
 
-    turns(10);
+    answer(10);
 
-    assertThat(started).containsExactly("i", "h", "g", "a", "f", "e", "d", "b", "c");
+    assertThat(String.join("", started)).isEqualTo("akjihgfebdc");
   }
 
   @Test
   void aPatientClientGetsThroughACrowdThatNeverEnds() {
-    Stream.of("first", "second", "patient").forEach(this::connect);
+    Stream.of("running", "first", "patient").forEach(this::connect);
     nowNanos += LONG_WAIT.toNanos();
-    turns(1);
 
-    for (int turn = 0; turn < 3 * TURNS_FOR_THE_OLDEST; turn++) {
+    for (int turn = 0; turn < 2 * TURNS_FOR_THE_OLDEST; turn++) {
       Stream.of("new", "new").forEach(this::connect);
-      turns(1);
+      answer(1);
     }
 
-    assertThat(started).contains("first", "second", "patient");
+    assertThat(started).contains("first", "patient");
   }
 
   @Test
-  void aClosedConnectionGetsNoHandshakeAndTakesNoTurn() {
-    connect("closed at once").close().syncUninterruptibly();
-    EmbeddedChannel later = connect("closed later");
+  void aClosedConnectionGetsNoHandshakeAndKeepsNoTurn() {
+    EmbeddedChannel running = connect("running");
+    EmbeddedChannel gone = connect("gone");
     connect("open");
-    turns(1);
-    later.close().syncUninterruptibly();
 
-    turns(1);
+    gone.close().syncUninterruptibly();
+    running.close().syncUninterruptibly();
+    runTasks();
 
-    assertThat(started).containsExactly("open");
-    assertThat(tasks).isEmpty();
+    assertThat(started).containsExactly("running", "open");
   }
 
   @Test
-  void heldBytesArriveInOrderAndLaterOnesDoNotWait() {
-    EmbeddedChannel connection = connect("hel");
-    send(connection, "lo");
-    turns(2);
+  void aConnectionThatClosesAsItsTurnBeginsGetsNoHandshake() {
+    EmbeddedChannel running = connect("running");
+    EmbeddedChannel gone = connect("gone");
+    connect("open");
+    running.writeOutbound(text("answer"));
 
-    send(connection, "finished");
+    gone.unsafe().closeForcibly();
+    runTasks();
+    assertThat(started).containsExactly("running");
 
-    assertThat(started).containsExactly("hello", "finished");
+    gone.pipeline().fireChannelInactive().fireChannelUnregistered();
+    runTasks();
+    assertThat(started).containsExactly("running", "open");
+  }
+
+  @Test
+  void aHelloInPiecesTakesNoTurnUntilItIsWhole() {
+    ByteBuf hello = hello("slow");
+    EmbeddedChannel slow = open(hello.readBytes(3));
+    send(slow, hello.readBytes(8));
+    connect("quick");
+    answer(1);
+
+    send(slow, hello);
+    send(slow, text("early"));
+    answer(1);
+    send(slow, text("finished"));
+
+    assertThat(started).containsExactly("quick", "slow", "early", "finished");
+  }
+
+  @Test
+  void whatTlsMayLeaveUnansweredNeitherWaitsNorTakesATurn() {
+    connect("running");
+    ByteBuf fragment = hello("fragment");
+
+    open(fragment.setMedium(6, 1_000));
+    open(text("get / http/1.1"));
+    assertThat(started).containsExactly("running", "fragment", "gethttp");
+
+    answer(1);
+    connect("next");
+    assertThat(started).endsWith("next");
   }
 
   @Test
   void aConnectionThatSendsTooMuchIsPassedOnOnce() {
-    String most = "x".repeat(HandshakeHold.MOST_BYTES);
-    EmbeddedChannel connection = connect(most);
-    turns(1);
-    assertThat(started).isEmpty();
+    connect("running");
+    ByteBuf hello = hello("large");
+    EmbeddedChannel large = open(hello.writeZero(HandshakeHold.MOST_BYTES - hello.readableBytes()));
+    assertThat(started).containsExactly("running");
 
-    send(connection, "y");
-    assertThat(started).containsExactly(most + "y");
-    turns(2);
-    assertThat(started).hasSize(1);
+    send(large, text("r"));
+    answer(1);
+    connect("next");
+
+    assertThat(started).containsExactly("running", "larger", "next");
   }
 
   @Test
   void heldBytesCountAgainstTheBudget() {
+    connect("running");
     String large = "x".repeat(BufferMeter.FREE_BYTES + 6_000);
     EmbeddedChannel first = connect(large);
     EmbeddedChannel second = connect(large);
@@ -119,73 +154,64 @@ class HandshakeQueueTest {
 
   @Test
   void theDeadlineOfTheFirstRequestRunsWhileItWaits() {
-    EmbeddedChannel connection = connect("late");
-    turns(1);
+    connect("running");
+    EmbeddedChannel late = connect("late");
 
-    connection.advanceTimeBy(RequestDeadline.FIRST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
-    connection.runPendingTasks();
-    turns(1);
+    late.advanceTimeBy(RequestDeadline.FIRST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
+    late.runPendingTasks();
+    answer(1);
 
-    assertThat(connection.isOpen()).isFalse();
-    assertThat(started).isEmpty();
+    assertThat(late.isOpen()).isFalse();
+    assertThat(started).containsExactly("running");
   }
 
-  @Test
-  void aRealEventLoopReadsBetweenTwoHandshakes() throws Exception {
-    List<String> events = new ArrayList<>();
-    NioEventLoopGroup loops =
-        new NioEventLoopGroup(
-            1,
-            (Executor) null,
-            SelectorProvider.provider(),
-            () ->
-                (selectNow, hasTasks) -> {
-                  events.add("read ");
-                  return hasTasks ? selectNow.get() : SelectStrategy.SELECT;
-                });
-    try {
-      EventLoop loop = loops.next();
-      HandshakeQueue real = HandshakeQueue.of(loop);
-      CountDownLatch done = new CountDownLatch(3);
-      Runnable handshake =
-          () -> {
-            events.add("handshake ");
-            done.countDown();
-          };
-      loop.execute(() -> Stream.of(handshake, handshake, handshake).forEach(real::add));
-      assertThat(done.await(1, TimeUnit.MINUTES)).isTrue();
-    } finally {
-      loops.shutdownGracefully(0, 1, TimeUnit.MINUTES).sync();
-    }
-
-    assertThat(String.join("", events)).matches("((read )+handshake ){3}(read )*");
+  private EmbeddedChannel connect(String name) {
+    return open(hello(name));
   }
 
-  private EmbeddedChannel connect(String hello) {
+  private EmbeddedChannel open(ByteBuf firstBytes) {
     EmbeddedChannel connection =
         new EmbeddedChannel(
             new BufferMeter(budget, new BufferBudget(10_000)),
             new RequestDeadline(connections),
-            new HandshakeHold(loop -> queue),
+            new HandshakeHold(queue),
             new SimpleChannelInboundHandler<ByteBuf>() {
               @Override
               protected void channelRead0(ChannelHandlerContext tls, ByteBuf bytes) {
-                started.add(bytes.toString(US_ASCII));
+                started.add(bytes.toString(US_ASCII).replaceAll("[^a-z]", ""));
+                unanswered.add((EmbeddedChannel) tls.channel());
               }
             });
-    send(connection, hello);
+    all.add(connection);
+    send(connection, firstBytes);
     return connection;
   }
 
-  private static void send(EmbeddedChannel connection, String text) {
-    connection.writeInbound(Unpooled.copiedBuffer(text, US_ASCII));
+  /** Returns one record with one handshake message. */
+  private static ByteBuf hello(String body) {
+    ByteBuf header = Unpooled.buffer().writeByte(22).writeShort(0x0301);
+    header.writeShort(4 + body.length()).writeByte(1).writeMedium(body.length());
+    return header.writeBytes(body.getBytes(US_ASCII));
   }
 
-  private void turns(int count) {
-    for (int turn = 0; turn < count; turn++) {
-      List<Runnable> due = List.copyOf(tasks);
-      tasks.clear();
-      due.forEach(Runnable::run);
+  private static ByteBuf text(String text) {
+    return Unpooled.copiedBuffer(text, US_ASCII);
+  }
+
+  private void send(EmbeddedChannel connection, ByteBuf bytes) {
+    connection.writeInbound(bytes);
+    runTasks();
+  }
+
+  /** Lets TLS answer so many handshakes, in the order of their starts. */
+  private void answer(int count) {
+    for (int answer = 0; answer < count; answer++) {
+      unanswered.remove().writeOutbound(text("answer"));
+      runTasks();
     }
+  }
+
+  private void runTasks() {
+    all.forEach(EmbeddedChannel::runPendingTasks);
   }
 }

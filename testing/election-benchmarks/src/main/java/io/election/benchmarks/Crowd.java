@@ -63,7 +63,7 @@ final class Crowd implements AutoCloseable {
 
   /** Waits until all clients have joined and lead. */
   void awaitCalm() throws InterruptedException {
-    if (awaitRecovery(Duration.ofSeconds(30 + clients / 4)).isEmpty()) {
+    if (awaitRecovery(Duration.ofSeconds(30 + clients / 2)).isEmpty()) {
       throw new IllegalStateException("the clients are too many even without a fault");
     }
   }
