@@ -207,6 +207,8 @@ final class NodeHttp {
       connection.connect();
       return connection;
     } catch (IOException failure) {
+      // N31: after a timeout in the handshake, the JDK leaves the socket to the garbage collector.
+      connection.disconnect();
       throw new NotServed(failure);
     }
   }

@@ -102,7 +102,11 @@ final class RecoveryBenchmark {
                     "election.security.native-tls=" + trial.contender().equals("native-tls")));
         Crowd crowd =
             new Crowd(
-                clientClasses, engine, trial.clients(), cluster.urls(), cluster.authority())) {
+                isBaseline ? baselineJar : clientClasses,
+                engine,
+                trial.clients(),
+                cluster.urls(),
+                cluster.authority())) {
       for (int run = 0; run < runs; run++) {
         cluster.addRun();
       }
