@@ -38,10 +38,10 @@ final class Crowd implements AutoCloseable {
       throws IOException {
     this.clients = clients;
     String path = System.getProperty("java.class.path");
+    // Both compilers run, because this one core stands for the machines of all clients.
     List<String> command =
         List.of(
             LocalHost.jdk("java"),
-            "-XX:TieredStopAtLevel=1",
             "-Xms1g",
             "-cp",
             classesFirst.isEmpty() ? path : classesFirst + File.pathSeparator + path,
