@@ -44,8 +44,8 @@ public interface ElectionKeys {
 
   /**
    * {@code host:port,…} of members of a running cluster. The node waits until it is added, and
-   * needs only its own entry in {@code election.members}. A node listed here itself bootstraps the
-   * cluster, so all may have the same value.
+   * needs only its own entry in {@code election.members}. A node that finds its own address in the
+   * list helps to found the cluster instead, so all nodes can have the same value.
    */
   ConfigValue join();
 
@@ -107,8 +107,8 @@ public interface ElectionKeys {
   /**
    * 0 makes a witness, which never leads. 2 to 100 make a node the likely successor: the follower
    * with the highest priority campaigns first, and gets a third of the range of timeouts as a head
-   * start. With priority <i>p</i>, any other draws its timeout from the first 1/<i>p</i> of the
-   * rest.
+   * start. Among the other followers, one with priority 2 draws its timeout from the first half of
+   * the remaining range, and one with 3 from the first third.
    */
   @WithDefault("1")
   ConfigValue priority();
@@ -154,7 +154,7 @@ public interface ElectionKeys {
 
   /**
    * How long a direct call waits for a busy lock, unless it states its own wait. {@code 0s} refuses
-   * at once. If it is not set, a call waits until the holder is known to be alive.
+   * at once. With the default ttl, a call otherwise waits about 1 s, or 7 s on etcd and Raft.
    */
   ConfigValue callWait();
 
@@ -165,8 +165,8 @@ public interface ElectionKeys {
   ConfigValue cancelledCallTime();
 
   /**
-   * {@code true}: in Spring, a {@code void @Async} call on demand runs beside the holder that made
-   * it, and not after it.
+   * {@code true}: in Spring, if work under a lock calls a {@code void @Async} method of that lock,
+   * the method starts at once instead of waiting for its caller.
    */
   @WithDefault("false")
   ConfigValue parallelAsyncCalls();
@@ -181,8 +181,8 @@ public interface ElectionKeys {
   ConfigValue awaitScheduledMethods();
 
   /**
-   * {@code true}: a first leader waits up to 10 s for prompt answers before it takes its lease. It
-   * does not in Quarkus tests and dev mode.
+   * {@code true}: after a cluster starts, its first leader waits up to 10 s until its peers answer
+   * quickly, and only then leads. Quarkus tests and dev mode do not wait.
    */
   @WithDefault("true")
   ConfigValue warmUp();
@@ -353,7 +353,10 @@ public interface ElectionKeys {
     // Spring: The URLs of nodes, separated by commas. The application is a client of that cluster.
     ConfigValue urls();
 
-    /** How long an election has no leader after its holder crashes; 1 s or more. */
+    /**
+     * The length of a lease, 1 s or more. After a crash, the next leader waits this long. A leader
+     * that stalls for longer loses its lease.
+     */
     @WithDefault("5s")
     ConfigValue ttl();
 
@@ -410,8 +413,9 @@ public interface ElectionKeys {
     ConfigValue enlist();
 
     /**
-     * Whether tests and dev mode that elect alone raise separate rows. By default only dev mode
-     * does.
+     * Whether tests and dev mode use rows of their own in the fence's table, so that they cannot
+     * lock real replicas out. By default only dev mode does. It applies only while they elect
+     * alone.
      */
     // Values: true, false
     ConfigValue separateRows();
