@@ -16,7 +16,7 @@ class SilentHandshakeTest {
   /** N31: a node skips a handshake only if it sees that the client has gone. */
   @Test
   void aClientThatGivesUpClosesItsConnection() throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       URI url = URI.create("https://127.0.0.1:" + server.getLocalPort());
 
       NodeReply reply = new NodeClient(url, NodeAccess.ANONYMOUS, Duration.ofMillis(300)).ask();

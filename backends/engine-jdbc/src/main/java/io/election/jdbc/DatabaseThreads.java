@@ -3,10 +3,10 @@ package io.election.jdbc;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.election.api.internal.ContextLoader;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.internal.ContextLoader;
 import io.election.jdbc.DatabaseCall.Work;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

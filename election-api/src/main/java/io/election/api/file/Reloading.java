@@ -71,7 +71,7 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
   private Map<Path, Reading> parsed;
 
   /** Whether the latest parse gave a value. */
-  private boolean isUsable = true;
+  private volatile boolean isUsable = true;
 
   Reloading(Collection<Path> paths, Parser<T> parser, BiConsumer<Level, String> log) {
     this.paths = paths.stream().distinct().toList();

@@ -1,6 +1,6 @@
 package io.election.api.thread;
 
-import io.election.api.internal.ContextLoader;
+import io.election.api.thread.internal.ContextLoader;
 import java.util.concurrent.ThreadFactory;
 
 /** Makes the threads of this project, which never keep a process alive. */

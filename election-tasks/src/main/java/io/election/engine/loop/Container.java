@@ -1,7 +1,7 @@
 package io.election.engine.loop;
 
-import io.election.api.internal.ContextLoader;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.internal.ContextLoader;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

@@ -1,9 +1,9 @@
 package io.election.tasks.internal;
 
-import io.election.api.internal.ContextLoader;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
+import io.election.api.thread.internal.ContextLoader;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.concurrent.Callable;

@@ -8,7 +8,7 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.fence.ApplicationFences;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.JobDeclaration;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
@@ -195,7 +195,7 @@ final class CdiRules {
   }
 
   private static Stream<Method> annotatedMethods(Class<?> type) {
-    return Guard.TYPES.stream().flatMap(kind -> annotatedMethods(type, kind));
+    return GuardAnnotation.TYPES.stream().flatMap(kind -> annotatedMethods(type, kind));
   }
 
   private static Stream<Method> annotatedMethods(Class<?> type, Class<? extends Annotation> kind) {

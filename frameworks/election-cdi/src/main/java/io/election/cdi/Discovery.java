@@ -122,7 +122,7 @@ final class Discovery {
 
   private static boolean isOurInterceptor(AnnotatedType<?> type) {
     return type.getJavaClass() == GuardInterceptor.class
-        || type.getJavaClass() == ExclusiveInterceptor.class;
+        || type.getJavaClass() == LockInterceptor.class;
   }
 
   synchronized void addMessageDriven(AnnotatedType<?> type, BeanManager beans) {

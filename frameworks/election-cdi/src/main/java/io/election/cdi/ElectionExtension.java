@@ -54,7 +54,7 @@ public class ElectionExtension implements Extension {
 
   void addTypes(@Observes BeforeBeanDiscovery event) {
     event.addAnnotatedType(GuardInterceptor.class, "election-interceptor");
-    event.addAnnotatedType(ExclusiveInterceptor.class, "election-exclusive-interceptor");
+    event.addAnnotatedType(LockInterceptor.class, "election-exclusive-interceptor");
     if (OptionalApis.HEALTH) {
       event.addAnnotatedType(ElectionReadiness.class, "election-readiness");
     }

@@ -2,7 +2,7 @@ package io.election.cdi;
 
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
@@ -71,7 +71,7 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, Annotation bindin
     Set<Annotation> implied = new HashSet<>();
     for (Annotation annotation : annotations) {
       Class<? extends Annotation> type = annotation.annotationType();
-      if (Guard.TYPES.contains(type)) {
+      if (GuardAnnotation.TYPES.contains(type)) {
         return Optional.of(annotation);
       } else if (beans.isStereotype(type) && seen.add(type)) {
         implied.addAll(beans.getStereotypeDefinition(type));
@@ -82,12 +82,12 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, Annotation bindin
     return implied.isEmpty() ? Optional.empty() : among(implied, beans, seen);
   }
 
-  Guard guard() {
-    return Guard.of(binding).orElseThrow();
+  GuardAnnotation guard() {
+    return GuardAnnotation.of(binding).orElseThrow();
   }
 
   Class<?> interceptor() {
-    return guard().isExclusive() ? ExclusiveInterceptor.class : GuardInterceptor.class;
+    return guard().isExclusive() ? LockInterceptor.class : GuardInterceptor.class;
   }
 
   String refusal(String reason) {

@@ -4,7 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
-import io.election.framework.internal.ExclusiveNames;
+import io.election.framework.calls.internal.ExclusiveNames;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -4,7 +4,7 @@ import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.SubscribedCall;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.GuardedCall;
@@ -49,7 +49,7 @@ class LeaderOnlyInterceptor {
   private final Map<Use, LeaderOnlyMethod> methods = new ConcurrentHashMap<>();
 
   /** An inherited method may have another annotation in each bean. */
-  private record Use(Method method, Guard annotation) {}
+  private record Use(Method method, GuardAnnotation annotation) {}
 
   LeaderOnlyInterceptor(ElectionBeans beans) {
     this.beans = beans;
@@ -162,9 +162,9 @@ class LeaderOnlyInterceptor {
   }
 
   private LeaderOnlyMethod method(InvocationContext context) {
-    Guard guard =
-        Guard.of(context.getInterceptorBinding(Exclusive.class))
-            .or(() -> Guard.of(context.getInterceptorBinding(LeaderOnly.class)))
+    GuardAnnotation guard =
+        GuardAnnotation.of(context.getInterceptorBinding(Exclusive.class))
+            .or(() -> GuardAnnotation.of(context.getInterceptorBinding(LeaderOnly.class)))
             .orElseThrow();
     return methods.computeIfAbsent(
         new Use(context.getMethod(), guard),

@@ -6,7 +6,7 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.RefusedMethods;
-import io.election.framework.internal.ExclusiveNames;
+import io.election.framework.calls.internal.ExclusiveNames;
 import io.election.member.keys.CampaignChoice;
 import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.schedule.JobSchedule;

@@ -13,7 +13,7 @@ import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.fence.ApplicationFences;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
@@ -205,13 +205,13 @@ final class GuardedMethods {
   }
 
   private Map<Method, Use> scan(Class<?> bean, RefusedMethods refusals) {
-    Guard ofClass = guard(bean);
-    Map<Method, Guard> annotated =
+    GuardAnnotation ofClass = guard(bean);
+    Map<Method, GuardAnnotation> annotated =
         MethodIntrospector.selectMethods(
             bean,
-            (MethodIntrospector.MetadataLookup<Guard>)
+            (MethodIntrospector.MetadataLookup<GuardAnnotation>)
                 method -> {
-                  Guard found = annotation(bean, method, ofClass, refusals);
+                  GuardAnnotation found = annotation(bean, method, ofClass, refusals);
                   if (found == null && isFenced(method)) {
                     refusals.add(
                         ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method))
@@ -246,17 +246,19 @@ final class GuardedMethods {
     return uses;
   }
 
-  private static @Nullable Guard guard(AnnotatedElement element) {
-    return Guard.TYPES.stream()
+  private static @Nullable GuardAnnotation guard(AnnotatedElement element) {
+    return GuardAnnotation.TYPES.stream()
         .flatMap(
-            type -> Guard.of(AnnotatedElementUtils.findMergedAnnotation(element, type)).stream())
+            type ->
+                GuardAnnotation.of(AnnotatedElementUtils.findMergedAnnotation(element, type))
+                    .stream())
         .findFirst()
         .orElse(null);
   }
 
-  private static @Nullable Guard annotation(
-      Class<?> bean, Method method, @Nullable Guard ofClass, RefusedMethods refusals) {
-    Guard own = guard(method);
+  private static @Nullable GuardAnnotation annotation(
+      Class<?> bean, Method method, @Nullable GuardAnnotation ofClass, RefusedMethods refusals) {
+    GuardAnnotation own = guard(method);
     if (AnnotatedElementUtils.hasAnnotation(method, JobOptions.class)
         && ((own == null && ofClass == null) || !isScheduled(method))) {
       refusals.add(
@@ -277,7 +279,7 @@ final class GuardedMethods {
     return isInternal && !isScheduled(method) ? null : ofClass;
   }
 
-  private boolean isLock(Guard annotation) {
+  private boolean isLock(GuardAnnotation annotation) {
 
     try {
       return annotation.isExclusive()
@@ -289,7 +291,7 @@ final class GuardedMethods {
     }
   }
 
-  private Use use(Class<?> bean, Method method, Guard annotation) {
+  private Use use(Class<?> bean, Method method, GuardAnnotation annotation) {
     Optional<String> problem =
         SpringRules.problem(bean, method, annotation, () -> isLock(annotation));
     if (problem.isPresent()) {

@@ -2,7 +2,7 @@ package io.election.spring;
 
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -74,11 +74,11 @@ final class SpringRules {
    * @param isLock says whether the method has a name that is held on demand
    */
   static Optional<String> problem(
-      Class<?> bean, Method method, Guard annotation, BooleanSupplier isLock) {
+      Class<?> bean, Method method, GuardAnnotation annotation, BooleanSupplier isLock) {
     // A suspending function is declared to return an Object.
-    Guard checked =
+    GuardAnnotation checked =
         suspendsFor(method, "kotlin.Unit")
-            ? new Guard(annotation.name(), OnFollower.THROW, annotation.isExclusive())
+            ? new GuardAnnotation(annotation.name(), OnFollower.THROW, annotation.isExclusive())
             : annotation;
     return whyNotProxied(bean, method)
         .or(() -> whyNotCovered(bean, method))
@@ -97,7 +97,7 @@ final class SpringRules {
   }
 
   /** Returns how a follower answers a direct call. */
-  static OnFollower onFollower(Class<?> bean, Method method, Guard annotation) {
+  static OnFollower onFollower(Class<?> bean, Method method, GuardAnnotation annotation) {
     return GuardedMethods.isJob(method) && !suspendsFor(method, "kotlin.Unit")
         ? of(bean, method).ofScheduled(method, annotation.onFollower())
         : annotation.onFollower();

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -76,7 +77,8 @@ final class CrowdedCluster implements AutoCloseable {
 
   /** Starts {@code election run} for a name of its own, and waits until its program runs. */
   void addRun() {
-    List<String> command = LocalHost.java("-jar", jar.toString(), "run", "--url=" + urls());
+    List<String> command = LocalHost.java("-jar", jar.toString(), "run");
+    ProcessCluster.NODES.forEach(node -> command.add("--url=" + url(node)));
     command.add("--election=run-" + runs.size());
     command.add(
         certificates == null
@@ -126,8 +128,8 @@ final class CrowdedCluster implements AutoCloseable {
   }
 
   /** Returns the node that began to lead at each time, from the logs. */
-  TreeMap<Instant, Integer> leaderships() throws IOException {
-    TreeMap<Instant, Integer> leaders = new TreeMap<>();
+  NavigableMap<Instant, Integer> leaderships() throws IOException {
+    NavigableMap<Instant, Integer> leaders = new TreeMap<>();
     for (int node : ProcessCluster.NODES) {
       LoggedCluster.times(Files.readAllLines(nodes.log(node)).stream(), LEADS)
           .forEach(time -> leaders.put(time, node));

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -29,11 +31,11 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class ExclusiveContract extends LockContract {
 
-  private static volatile Runnable job = () -> {};
+  private static final AtomicReference<Runnable> JOB = new AtomicReference<>(() -> {});
 
   /** The body of the scheduled method. */
   public static void runJob() {
-    job.run();
+    JOB.get().run();
   }
 
   private void assertStillALock() {
@@ -58,11 +60,11 @@ public abstract class ExclusiveContract extends LockContract {
   public void scheduledMethodExcludesCallsAndExclusiveTasks() {
     CountDownLatch begun = new CountDownLatch(1);
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
-    job =
+    JOB.set(
         () -> {
           begun.countDown();
           mayEnd.join();
-        };
+        });
     try {
       bean(ElectionAdmin.class).runNow(bean(JobBackend.class).record(NAME + "/job").id());
       await(() -> begun.getCount() == 0);
@@ -81,7 +83,7 @@ public abstract class ExclusiveContract extends LockContract {
     Runnable update =
         () -> {
           int read = counter.get();
-          Thread.yield();
+          LockSupport.parkNanos(100_000);
           counter.set(read + 1);
           updates.incrementAndGet();
         };

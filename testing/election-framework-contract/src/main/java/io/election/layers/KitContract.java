@@ -165,7 +165,9 @@ public abstract class KitContract {
 
   private void checkOccupation(String name, ToLongFunction<Runnable> lock) {
     FakeElections elections = bean(FakeElections.class);
-    job("refill-" + name).election(name).schedule(() -> lock.applyAsLong(this::note));
+    job("refill-" + name)
+        .election(name)
+        .schedule(() -> assertThat(lock.applyAsLong(this::note)).isPositive());
 
     long first = lock.applyAsLong(() -> {});
     elections.occupyLock(name);
@@ -199,7 +201,7 @@ public abstract class KitContract {
     Runnable rival =
         () -> seen.add("ran=" + elections.runExclusively(name, Duration.ZERO, () -> {}));
 
-    lock.applyAsLong(() -> CompletableFuture.runAsync(rival).join());
+    assertThat(lock.applyAsLong(() -> CompletableFuture.runAsync(rival).join())).isPositive();
     rival.run();
 
     assertThat(seen).containsExactly("ran=false", "ran=true");

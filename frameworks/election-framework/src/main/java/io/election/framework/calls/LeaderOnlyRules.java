@@ -3,7 +3,7 @@ package io.election.framework.calls;
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -103,12 +103,13 @@ public final class LeaderOnlyRules {
    *
    * @param guard the annotation that the framework has found
    */
-  public Optional<String> problemOfLock(Class<?> bean, Method method, Guard guard) {
+  public Optional<String> problemOfLock(Class<?> bean, Method method, GuardAnnotation guard) {
     return whyNoLock(bean, method, guard).map(why -> refusal(describe(bean, method), true, why));
   }
 
-  private Optional<String> whyNoLock(Class<?> bean, Method method, Guard guard) {
-    if (Guard.reaches(guard.isExclusive() ? LeaderOnly.class : Exclusive.class, bean, method)) {
+  private Optional<String> whyNoLock(Class<?> bean, Method method, GuardAnnotation guard) {
+    if (GuardAnnotation.reaches(
+        guard.isExclusive() ? LeaderOnly.class : Exclusive.class, bean, method)) {
       return Optional.of(
           "it is @LeaderOnly too, perhaps through its class, a supertype or another annotation; leave it only one of the two");
     } else if (!guard.isExclusive()) {
@@ -180,7 +181,8 @@ public final class LeaderOnlyRules {
 
   /** The same for the annotation that a loaded method has. */
   public static String refusal(Class<?> bean, Method method, String reason) {
-    return refusal(describe(bean, method), Guard.reaches(Exclusive.class, bean, method), reason);
+    return refusal(
+        describe(bean, method), GuardAnnotation.reaches(Exclusive.class, bean, method), reason);
   }
 
   /** Names a method as all messages do: {@code org.acme.Billing.send()}. */

@@ -4,7 +4,7 @@ import io.election.api.Exclusive;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
 import io.election.api.log.QueuedLogger;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -38,7 +38,7 @@ public final class MessageRules {
   private MessageRules() {}
 
   /** Returns whether a guard is refused on a consumer. A skip would acknowledge the message. */
-  public static boolean isRefused(Guard guard) {
+  public static boolean isRefused(GuardAnnotation guard) {
     return guard.isExclusive() || guard.onFollower() == OnFollower.SKIP;
   }
 
@@ -52,7 +52,7 @@ public final class MessageRules {
 
   /** Returns the line that refuses a listener. The reason ends with a remedy. */
   public static String refusal(Class<?> bean, Method method, String reason) {
-    if (Guard.reaches(Exclusive.class, bean, method)) {
+    if (GuardAnnotation.reaches(Exclusive.class, bean, method)) {
       return refusalOfLock(bean, method);
     }
     return LeaderOnlyRules.refusal(
@@ -230,10 +230,7 @@ public final class MessageRules {
 
   /** Returns a type with its superclasses and interfaces. */
   public static Stream<Class<?>> supertypes(Class<?> type) {
-    return Stream.concat(
-        Stream.of(type),
-        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-            .flatMap(MessageRules::supertypes));
+    return GuardAnnotation.supertypes(type);
   }
 
   private static Stream<String> values(AnnotatedElement element, String type, String member) {

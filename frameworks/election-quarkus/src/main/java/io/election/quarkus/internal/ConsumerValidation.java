@@ -2,7 +2,7 @@ package io.election.quarkus.internal;
 
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.MessageRules;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.quarkus.QuarkusRules;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class ConsumerValidation implements BuildCompatibleExtension {
 
-  private final Map<Class<?>, Map<Method, Guard>> guarded = new LinkedHashMap<>();
+  private final Map<Class<?>, Map<Method, GuardAnnotation>> guarded = new LinkedHashMap<>();
 
   /** Notes the guarded methods of a bean. It initializes no bean class. */
   @Registration(types = Object.class)
@@ -42,9 +42,9 @@ public class ConsumerValidation implements BuildCompatibleExtension {
       Class<?> bean =
           Class.forName(
               info.declaringClass().name(), false, Thread.currentThread().getContextClassLoader());
-      Optional<Guard> ofClass = guard(bean, new HashSet<>());
+      Optional<GuardAnnotation> ofClass = guard(bean, new HashSet<>());
       Set<List<?>> signatures = new HashSet<>();
-      Map<Method, Guard> methods = new LinkedHashMap<>();
+      Map<Method, GuardAnnotation> methods = new LinkedHashMap<>();
       MessageRules.supertypes(bean)
           .filter(type -> !type.isInterface() && type != Object.class)
           .flatMap(type -> Stream.of(type.getDeclaredMethods()))
@@ -64,9 +64,9 @@ public class ConsumerValidation implements BuildCompatibleExtension {
   }
 
   /** Looks into stereotypes and other interceptor bindings too. */
-  private static Optional<Guard> guard(AnnotatedElement element, Set<Class<?>> seen) {
+  private static Optional<GuardAnnotation> guard(AnnotatedElement element, Set<Class<?>> seen) {
     return Stream.of(element.getAnnotations())
-        .flatMap(each -> Guard.of(each).stream())
+        .flatMap(each -> GuardAnnotation.of(each).stream())
         .findFirst()
         .or(
             () ->
@@ -90,7 +90,7 @@ public class ConsumerValidation implements BuildCompatibleExtension {
                 (method, guard) -> problem(bean, method, guard).ifPresent(messages::error)));
   }
 
-  private Optional<String> problem(Class<?> bean, Method method, Guard guard) {
+  private Optional<String> problem(Class<?> bean, Method method, GuardAnnotation guard) {
     if (guard.isExclusive() && !QuarkusRules.hasExtension()) {
       return Optional.of(
           LeaderOnlyRules.refusal(

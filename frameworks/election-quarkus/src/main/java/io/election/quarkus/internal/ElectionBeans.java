@@ -16,10 +16,10 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.calls.internal.ExclusiveNames;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
-import io.election.framework.internal.ExclusiveNames;
-import io.election.framework.internal.Guard;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.internal.RunFacts;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
@@ -150,7 +150,7 @@ public class ElectionBeans {
   }
 
   /** Guards a method that has passed the rules. */
-  public LeaderOnlyMethod guard(Method method, Guard annotation, LeaderOnlyRules rules) {
+  public LeaderOnlyMethod guard(Method method, GuardAnnotation annotation, LeaderOnlyRules rules) {
     String written = annotation.name();
     // The build has not seen the annotations of a library without an index.
     application

@@ -38,7 +38,7 @@ class FurtherMembersTest {
 
   @Test
   void aSilentLeaderGetsARowAndItsFollowerIsStillBelieved() throws Exception {
-    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + silent.getLocalPort();
 
       List<String> lines = table(followerOf(address), FurtherMembers.TIMEOUT);

@@ -25,13 +25,13 @@ class OutageBreakerTest {
 
   private static final String ADDRESS = "127.0.0.1:7103";
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Exception REFUSED = new ConnectException("Connection refused");
 
+  private final Exception refused = new ConnectException("Connection refused");
   private final AtomicLong nanoTime = new AtomicLong();
 
   @Test
   void holdsBackEverySecondHeartbeatAfterFiveSecondsOfRefusals() {
-    assertThat(heartbeats(breaker(Duration.ZERO, HOUR), 12, REFUSED)).isEqualTo("sssssss-s-s-");
+    assertThat(heartbeats(breaker(Duration.ZERO, HOUR), 12, refused)).isEqualTo("sssssss-s-s-");
   }
 
   @Test
@@ -42,27 +42,27 @@ class OutageBreakerTest {
   @Test
   void anotherFailureRestartsTheThreshold() {
     OutageBreaker breaker = breaker(Duration.ZERO, HOUR);
-    assertThat(heartbeats(breaker, 8, REFUSED)).endsWith("-");
+    assertThat(heartbeats(breaker, 8, refused)).endsWith("-");
     assertThat(heartbeats(breaker, 1, new TimeoutException())).isEqualTo("s");
 
-    assertThat(heartbeats(breaker, 7, REFUSED)).isEqualTo("ssssss-");
+    assertThat(heartbeats(breaker, 7, refused)).isEqualTo("ssssss-");
   }
 
   @Test
   void aLongerDelayHoldsBackAllUntilThePeerAnswersAnotherCall() {
     OutageBreaker breaker = breaker(HOUR, Duration.ofMillis(100));
-    assertThat(heartbeats(breaker, 10, REFUSED)).isEqualTo("sssssss---");
+    assertThat(heartbeats(breaker, 10, refused)).isEqualTo("sssssss---");
 
     breaker.endOutage();
 
-    assertThat(heartbeats(breaker, 3, REFUSED)).isEqualTo("sss");
+    assertThat(heartbeats(breaker, 3, refused)).isEqualTo("sss");
   }
 
   /** Rule M2. */
   @Test
   void sendsTheHeartbeatAfterOneThatTheCallGuardHeldBack() {
     OutageBreaker breaker = breaker(Duration.ZERO, HOUR);
-    assertThat(heartbeats(breaker, 8, REFUSED)).endsWith("-");
+    assertThat(heartbeats(breaker, 8, refused)).endsWith("-");
 
     assertThat(heartbeats(breaker, 3, new RejectedExecutionException())).isEqualTo("sss");
   }
@@ -71,13 +71,13 @@ class OutageBreakerTest {
   @Test
   void aTrialCallThatHangsHoldsBackNoLaterHeartbeat() {
     OutageBreaker breaker = breaker(Duration.ofMillis(20), Duration.ofMillis(1));
-    heartbeats(breaker, 7, REFUSED);
+    heartbeats(breaker, 7, refused);
     CompletableFuture<PeerResponse> hanging = new CompletableFuture<>();
     while (!isSent(breaker, ADDRESS, hanging)) {
       Thread.onSpinWait();
     }
 
-    assertThat(heartbeats(breaker, 3, REFUSED)).isEqualTo("sss");
+    assertThat(heartbeats(breaker, 3, refused)).isEqualTo("sss");
   }
 
   /** Rule M2. */
@@ -85,7 +85,7 @@ class OutageBreakerTest {
   void holdsBackNothingFromAPeerThatIsCalledAtTwoAddressesInTurn() {
     OutageBreaker breaker = breaker(Duration.ZERO, HOUR);
     for (int round = 0; round < 20; round++) {
-      assertThat(isSent(breaker, "host-" + round % 2, CompletableFuture.failedFuture(REFUSED)))
+      assertThat(isSent(breaker, "host-" + round % 2, CompletableFuture.failedFuture(refused)))
           .isTrue();
     }
   }

@@ -3,7 +3,6 @@ package io.election.framework.internal;
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
-import io.election.framework.calls.MessageRules;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -22,20 +21,21 @@ import org.jspecify.annotations.Nullable;
  * @param name as it is written; empty for the default election
  * @param onFollower for a lock, what a call does if the lock is busy
  */
-public record Guard(String name, OnFollower onFollower, boolean isExclusive) {
+public record GuardAnnotation(String name, OnFollower onFollower, boolean isExclusive) {
 
   /** The two annotations. */
   public static final List<Class<? extends Annotation>> TYPES =
       List.of(Exclusive.class, LeaderOnly.class);
 
   /** Reads an annotation. The result is empty if it is neither of the two. */
-  public static Optional<Guard> of(@Nullable Annotation annotation) {
+  public static Optional<GuardAnnotation> of(@Nullable Annotation annotation) {
     if (annotation instanceof Exclusive lock) {
       boolean skips = lock.onBusy() == Exclusive.OnBusy.SKIP;
-      return Optional.of(new Guard(lock.value(), skips ? OnFollower.SKIP : OnFollower.THROW, true));
+      return Optional.of(
+          new GuardAnnotation(lock.value(), skips ? OnFollower.SKIP : OnFollower.THROW, true));
     }
     return annotation instanceof LeaderOnly leader
-        ? Optional.of(new Guard(leader.value(), leader.onFollower(), false))
+        ? Optional.of(new GuardAnnotation(leader.value(), leader.onFollower(), false))
         : Optional.empty();
   }
 
@@ -45,9 +45,17 @@ public record Guard(String name, OnFollower onFollower, boolean isExclusive) {
    */
   public static boolean reaches(Class<? extends Annotation> kind, Class<?> bean, Method method) {
     Set<Class<?>> seen = new HashSet<>();
-    return MessageRules.supertypes(bean)
+    return supertypes(bean)
         .flatMap(type -> Stream.<AnnotatedElement>concat(Stream.of(type), versions(method, type)))
         .anyMatch(element -> carries(element, kind, seen));
+  }
+
+  /** Returns a type with its superclasses and interfaces. */
+  public static Stream<Class<?>> supertypes(Class<?> type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+            .flatMap(GuardAnnotation::supertypes));
   }
 
   private static boolean carries(AnnotatedElement element, Class<?> kind, Set<Class<?>> seen) {

@@ -1,4 +1,4 @@
-package io.election.framework.internal;
+package io.election.framework.calls.internal;
 
 import io.election.framework.calls.LeaderOnlyRules;
 import java.util.ArrayList;

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 @Exclusive("")
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 50)
-class ExclusiveInterceptor implements Serializable {
+class LockInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1;
 
   private final GuardInterceptor guard;
 
   @Inject
-  ExclusiveInterceptor(ElectionExtension extension) {
+  LockInterceptor(ElectionExtension extension) {
     this.guard = new GuardInterceptor(extension);
   }
 

@@ -1,7 +1,5 @@
-package io.election.api.internal;
+package io.election.api.thread.internal;
 
-import io.election.api.log.QueuedLogger;
-import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +42,7 @@ public final class ContextLoader {
       try {
         made.setContextClassLoader(Thread.currentThread().getContextClassLoader());
       } catch (SecurityException ignored) {
-        // The log makes its own thread here, so a line about the refusal would recurse.
+        // The thread keeps its loader.
       }
     }
   }
@@ -55,8 +53,8 @@ public final class ContextLoader {
       if (isKnown) {
         thread.setContextClassLoader(loader);
       }
-    } catch (SecurityException refused) {
-      logRefusal(thread, refused);
+    } catch (SecurityException ignored) {
+      // The thread keeps its loader.
     }
   }
 
@@ -72,13 +70,8 @@ public final class ContextLoader {
           && ClassLoader.getSystemClassLoader().equals(inherited)) {
         thread.setContextClassLoader(loader);
       }
-    } catch (SecurityException refused) {
-      logRefusal(thread, refused);
+    } catch (SecurityException ignored) {
+      // The thread keeps its loader.
     }
-  }
-
-  private static void logRefusal(Thread thread, SecurityException refused) {
-    QueuedLogger.create()
-        .log(Level.DEBUG, thread.getName() + " keeps its context class loader", refused);
   }
 }

@@ -1,4 +1,4 @@
-package io.election.api.internal;
+package io.election.api.thread.internal;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;

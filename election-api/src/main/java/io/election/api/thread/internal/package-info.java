@@ -1,0 +1,5 @@
+/** Code that several modules share. It is not for applications, and may change in any version. */
+@NullMarked
+package io.election.api.thread.internal;
+
+import org.jspecify.annotations.NullMarked;
