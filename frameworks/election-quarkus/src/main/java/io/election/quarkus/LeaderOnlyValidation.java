@@ -2,6 +2,7 @@ package io.election.quarkus;
 
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.quarkus.internal.BuildRules;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
@@ -25,7 +26,7 @@ public class LeaderOnlyValidation implements BuildCompatibleExtension {
 
   private static final int SYNTHETIC = 0x1000;
 
-  private final boolean hasExtension = QuarkusRules.hasExtension();
+  private final boolean hasExtension = BuildRules.hasExtension();
 
   /** Checks each bean. An interceptor carries the annotation only as its binding. */
   @Registration(types = Object.class)

@@ -14,6 +14,7 @@ import io.election.api.NotLeaderException;
 import io.election.api.admin.ElectionAdmin;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,7 +36,7 @@ public abstract class ExclusiveContract extends LockContract {
 
   /** The body of the scheduled method. */
   public static void runJob() {
-    JOB.get().run();
+    Objects.requireNonNull(JOB.get()).run();
   }
 
   private void assertStillALock() {

@@ -3,7 +3,6 @@ package io.election.quarkus.internal;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.MessageRules;
 import io.election.framework.internal.GuardAnnotation;
-import io.election.quarkus.QuarkusRules;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
@@ -91,12 +90,12 @@ public class ConsumerValidation implements BuildCompatibleExtension {
   }
 
   private Optional<String> problem(Class<?> bean, Method method, GuardAnnotation guard) {
-    if (guard.isExclusive() && !QuarkusRules.hasExtension()) {
+    if (guard.isExclusive() && !BuildRules.hasExtension()) {
       return Optional.of(
           LeaderOnlyRules.refusal(
               bean, method, "locks need the extension; add io.election:quarkus-election"));
     }
-    return QuarkusRules.LEADER_ONLY
+    return BuildRules.GUARDED
         .problemOfLock(bean, method, guard)
         .or(
             () ->
