@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Exclusive;
 import io.election.api.WaitAtMost;
 import jakarta.annotation.Resource;
+import jakarta.annotation.sql.DataSourceDefinition;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -16,6 +17,12 @@ import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Two jobs and two callers under one name. */
+@DataSourceDefinition(
+    name = "java:app/jdbc/shop",
+    className = "org.postgresql.ds.PGSimpleDataSource",
+    url = "${shop.url}",
+    user = "election",
+    password = "unused")
 @ApplicationScoped
 public class WarShop {
 

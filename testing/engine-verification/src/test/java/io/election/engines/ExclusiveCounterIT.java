@@ -218,6 +218,7 @@ class ExclusiveCounterIT {
     if (project.framework() == Framework.PAYARA) {
       command.addAll(
           List.of(
+              "-Delection.jdbc.datasource=java:app/jdbc/shop",
               "-jar",
               project.folder().resolve("target/payara-micro.jar").toString(),
               "--nocluster",
