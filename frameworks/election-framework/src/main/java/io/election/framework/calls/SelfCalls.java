@@ -1,6 +1,8 @@
 package io.election.framework.calls;
 
+import io.election.api.Exclusive;
 import io.election.api.Fenced;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.ThisCallReader.Call;
 import java.io.IOException;
@@ -26,6 +28,8 @@ import java.util.stream.Collectors;
  * Refuses a bean that calls its own {@code @LeaderOnly} method from a method that the same election
  * does not guard. Such a call passes the proxy, and would run on every replica. The class files of
  * the bean and of all its supertypes show the calls; {@link ThisCallReader} says which are found.
+ *
+ * <p>A call of an {@link Exclusive} method in a lambda is refused too, since it may outlast the lock.
  */
 public final class SelfCalls {
 
@@ -108,7 +112,7 @@ public final class SelfCalls {
                   && overridden.add(body.signature())
                   && (body.access() & (SYNTHETIC | BRIDGE)) != SYNTHETIC;
       if (isEntry) {
-        found.follow(body.signature(), body, new HashSet<>());
+        found.follow(body.signature(), body, false, new HashSet<>());
       }
     }
     return List.copyOf(found.problems.values());
@@ -174,32 +178,40 @@ public final class SelfCalls {
     return bodies;
   }
 
-  private void follow(String entry, Body caller, Set<Call> seen) {
-    for (Call call : caller.calls()) {
+  private void follow(String entry, Body caller, boolean isDeferred, Set<Call> seen) {
+    for (Call written : caller.calls()) {
+      Call call = isDeferred ? written.deferred() : written;
       if (!seen.add(call)) {
         continue;
       }
       if (call.kind() == Call.Kind.NEW_INNER) {
-        read(caller.owner(), call.owner()).forEach(inner -> follow(entry, inner, seen));
+        read(caller.owner(), call.owner()).forEach(inner -> follow(entry, inner, true, seen));
       } else {
-        check(entry, call.signature());
-        target(call).ifPresent(called -> follow(entry, called, seen));
+        check(entry, call);
+        target(call).ifPresent(called -> follow(entry, called, call.isDeferred(), seen));
       }
     }
   }
 
-  private void check(String entry, String called) {
+  private void check(String entry, Call call) {
     Use ofEntry = guarded.get(entry);
-    Use use = guarded.get(called);
+    Use use = guarded.get(call.signature());
+    String name = entry.substring(0, entry.indexOf('('));
+    String caller = name.equals("<init>") ? "the constructor" : name + "()";
     if (use != null && (ofEntry == null || !ofEntry.election().equals(use.election()))) {
-      String name = entry.substring(0, entry.indexOf('('));
-      problems.putIfAbsent(
+      refuse(
           use,
-          LeaderOnlyRules.refusal(
-              use.bean(),
-              use.method(),
-              (name.equals("<init>") ? "the constructor" : name + "()")
-                  + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean"));
+          caller
+              + " calls it on the same object, past the proxy, so it would run on every replica; "
+              + (ofEntry == null ? "annotate the caller" : "give the caller the same name")
+              + ", or move the method to another bean");
+    } else if (use != null
+        && call.isDeferred()
+        && GuardAnnotation.reaches(Exclusive.class, use.bean(), use.method())) {
+      refuse(
+          use,
+          caller
+              + " calls it on the same object in a lambda or an inner class, past the proxy, so it could run later or on another thread without the lock; call it in a plain loop, or move the method to another bean");
     } else if (use != null && ofEntry != null && use.isFenced() && !ofEntry.isFenced()) {
       problems.putIfAbsent(
           use,
@@ -208,6 +220,10 @@ public final class SelfCalls {
               + ofEntry.description()
               + " calls it on the same object, past the proxy; add @Fenced to the caller");
     }
+  }
+
+  private void refuse(Use use, String reason) {
+    problems.putIfAbsent(use, LeaderOnlyRules.refusal(use.bean(), use.method(), reason));
   }
 
   /** Chooses among overriding methods as the JVM does. */

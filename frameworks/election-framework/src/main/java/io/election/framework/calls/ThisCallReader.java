@@ -21,8 +21,13 @@ final class ThisCallReader {
    *
    * @param owner the internal name of the class that the instruction names
    * @param signature the method's name and descriptor
+   * @param isDeferred whether it may happen later or on another thread, as in a lambda
    */
-  record Call(Kind kind, String owner, String signature) {
+  record Call(Kind kind, String owner, String signature, boolean isDeferred) {
+
+    Call deferred() {
+      return new Call(kind, owner, signature, true);
+    }
 
     enum Kind {
       VIRTUAL,
@@ -212,11 +217,11 @@ final class ThisCallReader {
   private void call(int opcode, Member method) {
     String operands = invoke(method.descriptor(), opcode != INVOKESTATIC);
     if (opcode != INVOKESTATIC && operands.startsWith(BEAN)) {
-      report(opcode == INVOKESPECIAL ? Call.Kind.EXACT : Call.Kind.VIRTUAL, method);
+      report(opcode == INVOKESPECIAL ? Call.Kind.EXACT : Call.Kind.VIRTUAL, method, false);
     } else if (method.name().equals("<init>")
         && method.owner().startsWith(className + "$")
         && operands.startsWith(BEAN, 1)) {
-      report(Call.Kind.NEW_INNER, method);
+      report(Call.Kind.NEW_INNER, method, true);
     }
   }
 
@@ -228,12 +233,13 @@ final class ThisCallReader {
               target ->
                   report(
                       target.kind() == HANDLE_SPECIAL ? Call.Kind.EXACT : Call.Kind.VIRTUAL,
-                      target.method()));
+                      target.method(),
+                      true));
     }
   }
 
-  private void report(Call.Kind kind, Member method) {
-    calls.add(new Call(kind, method.owner(), method.name() + method.descriptor()));
+  private void report(Call.Kind kind, Member method, boolean isDeferred) {
+    calls.add(new Call(kind, method.owner(), method.name() + method.descriptor(), isDeferred));
   }
 
   private void access(int opcode, Member field) {
