@@ -25,6 +25,7 @@ final class HandshakeHold extends ChannelDuplexHandler {
   private static final int HANDSHAKE_RECORD = 22;
   private static final int RECORD_HEADER = 5;
   private static final int MESSAGE_HEADER = 4;
+  private static final int SESSION_ID = RECORD_HEADER + MESSAGE_HEADER + 34;
 
   private final HandshakeQueue queue;
 
@@ -51,7 +52,9 @@ final class HandshakeHold extends ChannelDuplexHandler {
     } else if (place == null && hasWholeRecord(held)) {
       // The loop reads its connections before a scheduled task, but not before an executed one.
       Runnable start = () -> passOn(context);
-      place = queue.add(() -> context.executor().schedule(start, 0, TimeUnit.NANOSECONDS));
+      place =
+          queue.add(
+              kindOf(held), () -> context.executor().schedule(start, 0, TimeUnit.NANOSECONDS));
     }
   }
 
@@ -72,6 +75,16 @@ final class HandshakeHold extends ChannelDuplexHandler {
 
   private static int recordLength(ByteBuf bytes) {
     return bytes.getUnsignedShort(RECORD_HEADER - Short.BYTES);
+  }
+
+  /**
+   * Returns the length of the hello's list of cipher suites, which follows its session id. Our
+   * client, a peer on {@code rest}, curl and Go each offer another number of them.
+   */
+  private static int kindOf(ByteBuf hello) {
+    int end = hello.readableBytes();
+    int list = end > SESSION_ID ? SESSION_ID + 1 + hello.getUnsignedByte(SESSION_ID) : end;
+    return list + Short.BYTES <= end ? hello.getUnsignedShort(list) : 0;
   }
 
   private void passOn(ChannelHandlerContext context) {

@@ -3,11 +3,16 @@ package io.election.http.connections;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
  * Lets only a few TLS handshakes run at once, and chooses the next one (rule N31). Otherwise a
- * crowd of clients keeps a node busy with handshakes that they have already given up. Thread-safe.
+ * crowd of clients keeps a node busy with handshakes that they have already given up.
+ *
+ * <p>Each kind of client has a line of its own, and the lines take turns. So a peer or a health
+ * probe does not wait behind a crowd of another kind. Thread-safe.
  */
 final class HandshakeQueue {
 
@@ -19,10 +24,9 @@ final class HandshakeQueue {
 
   private final LongSupplier clock;
 
-  // Guarded by this.
-  private final Deque<Place> waiting = new ArrayDeque<>();
+  // Guarded by this. The line with the next turn comes first, and none is empty.
+  private final Map<Integer, Line> lines = new LinkedHashMap<>();
   private int freeTurns;
-  private long crowdedTurns;
 
   /**
    * Creates an empty queue.
@@ -37,34 +41,52 @@ final class HandshakeQueue {
   /**
    * Lets a handshake wait for its turn, which lasts until it leaves its place.
    *
+   * @param kind the same for clients that are alike
    * @param start runs on any thread, and must only hand the work to another one
    */
-  synchronized Place add(Runnable start) {
-    Place place = new Place(start);
-    waiting.addLast(place);
+  synchronized Place add(int kind, Runnable start) {
+    Place place = new Place(kind, start);
+    lines.computeIfAbsent(kind, any -> new Line()).waiting.addLast(place);
     startNext();
     return place;
   }
 
   private void startNext() {
-    if (freeTurns > 0 && !waiting.isEmpty()) {
-      boolean isCrowded = clock.getAsLong() - waiting.getFirst().sinceNanos >= LONG_WAIT.toNanos();
-      boolean isForNewest = isCrowded && ++crowdedTurns % TURNS_FOR_THE_OLDEST != 0;
-      Place next = isForNewest ? waiting.removeLast() : waiting.removeFirst();
+    if (freeTurns > 0 && !lines.isEmpty()) {
+      Line line = lines.values().iterator().next();
+      Place next = line.takeNext();
+      lines.remove(next.kind);
+      if (!line.waiting.isEmpty()) {
+        lines.put(next.kind, line);
+      }
       freeTurns--;
       next.hasTurn = true;
       next.start.run();
     }
   }
 
+  private final class Line {
+
+    private final Deque<Place> waiting = new ArrayDeque<>();
+    private long crowdedTurns;
+
+    private Place takeNext() {
+      boolean isCrowded = clock.getAsLong() - waiting.getFirst().sinceNanos >= LONG_WAIT.toNanos();
+      boolean isForNewest = isCrowded && ++crowdedTurns % TURNS_FOR_THE_OLDEST != 0;
+      return isForNewest ? waiting.removeLast() : waiting.removeFirst();
+    }
+  }
+
   /** The place of one handshake in the queue. */
   final class Place {
 
+    private final int kind;
     private final Runnable start;
     private final long sinceNanos = clock.getAsLong();
     private boolean hasTurn;
 
-    private Place(Runnable start) {
+    private Place(int kind, Runnable start) {
+      this.kind = kind;
       this.start = start;
     }
 
@@ -76,7 +98,10 @@ final class HandshakeQueue {
           freeTurns++;
           startNext();
         } else {
-          waiting.remove(this);
+          Line line = lines.get(kind);
+          if (line != null && line.waiting.remove(this) && line.waiting.isEmpty()) {
+            lines.remove(kind);
+          }
         }
       }
     }

@@ -69,6 +69,18 @@ class HandshakeQueueTest {
   }
 
   @Test
+  void clientsWithOtherCipherSuitesTakeTurnsWithACrowd() {
+    Stream.of("a", "b", "c", "d").forEach(name -> open(hello(name, 37)));
+    open(hello("peer", 9));
+    open(hello("gone", 3)).close().syncUninterruptibly();
+    open(hello("probe", 31));
+
+    answer(5);
+
+    assertThat(started).containsExactly("a", "b", "peer", "probe", "c", "d");
+  }
+
+  @Test
   void aClosedConnectionGetsNoHandshakeAndKeepsNoTurn() {
     EmbeddedChannel running = connect("running");
     EmbeddedChannel gone = connect("gone");
@@ -192,6 +204,12 @@ class HandshakeQueueTest {
     ByteBuf header = Unpooled.buffer().writeByte(22).writeShort(0x0301);
     header.writeShort(4 + body.length()).writeByte(1).writeMedium(body.length());
     return header.writeBytes(body.getBytes(US_ASCII));
+  }
+
+  /** The same with a version, a random value, a session id and so many cipher suites. */
+  private static ByteBuf hello(String name, int suites) {
+    String zero = "\0";
+    return hello(zero.repeat(34) + (char) 32 + zero.repeat(33) + (char) (2 * suites) + name);
   }
 
   private static ByteBuf text(String text) {

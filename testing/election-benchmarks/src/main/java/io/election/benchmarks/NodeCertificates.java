@@ -29,7 +29,7 @@ record NodeCertificates(Path directory) {
     StringBuilder trusted = new StringBuilder();
     for (int node : ProcessCluster.NODES) {
       String name = "node-" + node;
-      String names = " -dname CN=" + name + " -ext san=ip:127.0.0.1,dns:" + name;
+      String names = " -dname CN=" + name + " -ext bc:c -ext san=ip:127.0.0.1,dns:" + name;
       keytool(directory, name, "-genkeypair -keyalg " + key + names);
       keytool(directory, name, "-exportcert -rfc -file " + name + ".crt");
       String export = "openssl pkcs12 -nocerts -nodes -in %s.p12 -out %s.key -passin pass:%s";
@@ -57,7 +57,7 @@ record NodeCertificates(Path directory) {
   void renew() {
     for (int node : ProcessCluster.NODES) {
       String name = "node-" + node;
-      keytool(directory, name, "-selfcert -validity 30 -ext san=ip:127.0.0.1,dns:" + name);
+      keytool(directory, name, "-selfcert -validity 30 -ext bc:c -ext san=ip:127.0.0.1,dns:" + name);
     }
   }
 
