@@ -68,7 +68,10 @@ class DevModeIT {
     String source = Files.readString(engine);
     assertThat(source).contains(REASON);
     List<Path> added = new ArrayList<>();
-    try (Terminal terminal = startDevMode("-Dquarkus.test.include-pattern=.*\\.QuorumTest", "-Dquarkus.test.include-engines=junit-jupiter")) {
+    try (Terminal terminal =
+        startDevMode(
+            "-Dquarkus.test.include-pattern=.*\\.QuorumTest",
+            "-Dquarkus.test.include-engines=junit-jupiter")) {
       for (Path directory : onePackageOfEachModule()) {
         String name = inSources(directory).replace('/', '.');
         String text = "package " + name + "; final class Added {}";

@@ -57,7 +57,8 @@ record NodeCertificates(Path directory) {
   void renew() {
     for (int node : ProcessCluster.NODES) {
       String name = "node-" + node;
-      keytool(directory, name, "-selfcert -validity 30 -ext bc:c -ext san=ip:127.0.0.1,dns:" + name);
+      keytool(
+          directory, name, "-selfcert -validity 30 -ext bc:c -ext san=ip:127.0.0.1,dns:" + name);
     }
   }
 

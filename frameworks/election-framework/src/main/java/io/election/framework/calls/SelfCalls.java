@@ -2,9 +2,9 @@ package io.election.framework.calls;
 
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
-import io.election.framework.internal.GuardAnnotation;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.ThisCallReader.Call;
+import io.election.framework.internal.GuardAnnotation;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.lang.invoke.MethodType;
@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
  * does not guard. Such a call passes the proxy, and would run on every replica. The class files of
  * the bean and of all its supertypes show the calls; {@link ThisCallReader} says which are found.
  *
- * <p>A call of an {@link Exclusive} method in a lambda is refused too, since it may outlast the lock.
+ * <p>A call of an {@link Exclusive} method in a lambda is refused too, since it may outlast the
+ * lock.
  */
 public final class SelfCalls {
 
