@@ -86,13 +86,15 @@ class DevModeIT {
           .hasSizeGreaterThan(10)
           .allSatisfy(file -> assertThat(classOf(file)).exists());
 
+      // Continuous testing reports the classes of other modules that it cannot instrument.
+      assertNoComplaint(terminal);
+
       terminal.type("h");
       terminal.awaitText("Force restart");
       terminal.type("r");
       terminal.awaitText("All \\d+ tests are passing");
 
       terminal.interrupt();
-      assertNoComplaint(terminal);
     } finally {
       Files.writeString(engine, source);
       for (Path file : added) {

@@ -113,8 +113,7 @@ class ExclusiveCounterIT {
                 "quarkus:dev",
                 "-Ddebug=false",
                 "-Dquarkus.analytics.disabled=true",
-                "-Dquarkus.devservices.enabled=false",
-                "-Delection.version=" + project.build().version());
+                "-Dquarkus.devservices.enabled=false");
     command.addAll(keys("dev"));
     Replica dev = add("dev", command, project);
 
@@ -294,7 +293,10 @@ class ExclusiveCounterIT {
               "org.postgresql:postgresql:42.7.8");
     }
     OutsideBuild build = new OutsideBuild(folder, checkout);
-    build.run(folder, "-Delection.version=" + build.version(), "package");
+    // Dev mode would take the property for one of our keys.
+    Path pom = folder.resolve("pom.xml");
+    Files.writeString(pom, Files.readString(pom).replace("${election.version}", build.version()));
+    build.run(folder, "package");
     return new Project(framework, folder, build);
   }
 }
