@@ -9,6 +9,8 @@ import io.election.api.LeadershipLost;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
+import io.quarkus.builder.Version;
+import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
@@ -40,6 +42,8 @@ class PackagedFailedStartTest {
   static final QuarkusProdModeTest APPLICATION =
       new QuarkusProdModeTest()
           .withApplicationRoot(classes -> classes.addClass(Shop.class))
+          .setForcedDependencies(
+              List.of(Dependency.of("io.quarkus", "quarkus-scheduler", Version.getVersion())))
           .setRun(false);
 
   private final int port = Ports.free();
