@@ -140,8 +140,28 @@ class HostNamesTest {
       hosts.resolveTo(1);
       LoggedProcess holder = start("holder", false);
       awaitMembers(holder);
+      // The only voter cannot be forced.
+      String address = "127.0.0.1:" + Ports.free();
+      LoggedProcess second =
+          java(
+              "-Dnode.id=2",
+              "-Delection.members.2=" + address,
+              "-Delection.join=127.0.0.1:" + port,
+              "-Delection.security.insecure=true",
+              "-Delection.data-dir=" + home.resolve("second"),
+              "-jar",
+              Nodes.jar());
+      second.awaitOutput("started in");
+      NodeClient.of(URI.create("http://127.0.0.1:" + port)).addMember(2, address, "VOTER");
+      second.await(
+          () -> {
+            String status = LoggedProcess.run("curl", "-s", "http://" + address + "/election");
+            return status.split("\"VOTER\"", -1).length > 2;
+          });
 
+      second.kill();
       node.kill();
+      hosts.vacate();
       awaitState(holder, "follows nobody");
       LoggedProcess force =
           java(
@@ -156,6 +176,7 @@ class HostNamesTest {
       assertThat(force.exitCode()).as(force.report()).isZero();
 
       try (LoggedProcess forced = startNode(home, PrivateHosts.NAME, port)) {
+        hosts.place(1, client -> client, port);
         awaitState(holder, HostNameReplica.LEADS);
         forced.assertAlive();
       }
