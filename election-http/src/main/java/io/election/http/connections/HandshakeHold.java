@@ -78,8 +78,8 @@ final class HandshakeHold extends ChannelDuplexHandler {
   }
 
   /**
-   * Returns the length of the hello's list of cipher suites, which follows its session id. Our
-   * client, a peer on {@code rest}, curl and Go each offer another number of them.
+   * Returns the length of the hello's list of cipher suites, which follows its session id. It
+   * depends on the client's TLS library and settings. Clients with the same length share a line.
    */
   private static int kindOf(ByteBuf hello) {
     int end = hello.readableBytes();

@@ -11,15 +11,15 @@ import java.util.function.LongSupplier;
  * Lets only a few TLS handshakes run at once, and chooses the next one (rule N31). Otherwise a
  * crowd of clients keeps a node busy with handshakes that they have already given up.
  *
- * <p>Each kind of client has a line of its own, and the lines take turns. So a peer or a health
- * probe does not wait behind a crowd of another kind. Thread-safe.
+ * <p>Each kind of client has a line of its own, and the lines take turns. So a client does not wait
+ * behind a crowd of another kind. Thread-safe.
  */
 final class HandshakeQueue {
 
   /** If the oldest has waited so long, its client may give up soon, so the newest goes first. */
   static final Duration LONG_WAIT = Duration.ofMillis(500);
 
-  /** The oldest still gets one of so many turns, so that a patient client is always served. */
+  /** The oldest still gets one of so many turns, so that the front of a line keeps moving. */
   static final int TURNS_FOR_THE_OLDEST = 8;
 
   private final LongSupplier clock;

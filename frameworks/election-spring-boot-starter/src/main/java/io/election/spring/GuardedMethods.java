@@ -280,7 +280,6 @@ final class GuardedMethods {
   }
 
   private boolean isLock(GuardAnnotation annotation) {
-
     try {
       return annotation.isExclusive()
           || (CampaignChoice.of(settings()) == CampaignChoice.ON_DEMAND
