@@ -187,6 +187,7 @@ class CdiContractTest extends FrameworkContract {
         deployments.start(
             List.of(PartitionsContract.class, ReplicasTest.Database.class),
             "election.engine=jdbc",
+            "election.client.ttl=" + PartitionsContract.TTL,
             "election.drain-timeout=" + PartitionsContract.DRAIN_TIMEOUT);
     real.select(PartitionsContract.class).get().begin();
 

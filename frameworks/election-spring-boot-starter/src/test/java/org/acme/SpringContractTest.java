@@ -156,6 +156,7 @@ class SpringContractTest extends IntervalJobContract {
             List.of(Contexts.Real.class, LifecycleTest.Database.class, PartitionsContract.class),
             "url=jdbc:h2:mem:partitions;DB_CLOSE_DELAY=-1",
             "election.engine=jdbc",
+            "election.client.ttl=" + PartitionsContract.TTL,
             "election.drain-timeout=" + PartitionsContract.DRAIN_TIMEOUT);
     real.getBean(PartitionsContract.class).begin();
 

@@ -78,13 +78,16 @@ final class HandshakeHold extends ChannelDuplexHandler {
   }
 
   /**
-   * Returns the length of the hello's list of cipher suites, which follows its session id. It
-   * depends on the client's TLS library and settings. Clients with the same length share a line.
+   * Returns a hash of the hello's list of cipher suites, which follows its session id. It depends
+   * on the client's TLS library, so a health probe does not share the line of Java clients.
    */
   private static int kindOf(ByteBuf hello) {
     int end = hello.readableBytes();
     int list = end > SESSION_ID ? SESSION_ID + 1 + hello.getUnsignedByte(SESSION_ID) : end;
-    return list + Short.BYTES <= end ? hello.getUnsignedShort(list) : 0;
+    int suites = list + Short.BYTES;
+    return suites <= end
+        ? hello.slice(suites, Math.min(hello.getUnsignedShort(list), end - suites)).hashCode()
+        : 0;
   }
 
   private void passOn(ChannelHandlerContext context) {

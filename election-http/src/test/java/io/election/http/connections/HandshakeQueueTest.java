@@ -70,14 +70,14 @@ class HandshakeQueueTest {
 
   @Test
   void clientsWithOtherCipherSuitesTakeTurnsWithACrowd() {
-    Stream.of("a", "b", "c", "d").forEach(name -> open(hello(name, 37)));
-    open(hello("peer", 9));
-    open(hello("gone", 3)).close().syncUninterruptibly();
-    open(hello("probe", 31));
+    Stream.of("a", "b", "c", "d").forEach(name -> open(hello(name, "JAVA")));
+    open(hello("scrape", "GO"));
+    open(hello("gone", "PYTHON")).close().syncUninterruptibly();
+    open(hello("probe", "CURL"));
 
     answer(5);
 
-    assertThat(started).containsExactly("a", "b", "peer", "probe", "c", "d");
+    assertThat(started).containsExactly("a", "b", "scrape", "probe", "c", "d");
   }
 
   @Test
@@ -206,10 +206,11 @@ class HandshakeQueueTest {
     return header.writeBytes(body.getBytes(US_ASCII));
   }
 
-  /** The same with a version, a random value, a session id and so many cipher suites. */
-  private static ByteBuf hello(String name, int suites) {
+  /** The same with a version, a random value, a session id and these cipher suites. */
+  private static ByteBuf hello(String name, String suites) {
     String zero = "\0";
-    return hello(zero.repeat(34) + (char) 32 + zero.repeat(33) + (char) (2 * suites) + name);
+    String start = zero.repeat(34) + (char) 32 + zero.repeat(33);
+    return hello(start + (char) suites.length() + suites + " " + name);
   }
 
   private static ByteBuf text(String text) {

@@ -38,11 +38,13 @@ final class Crowd implements AutoCloseable {
       throws IOException {
     this.clients = clients;
     String path = System.getProperty("java.class.path");
-    // Both compilers run, because this one core stands for the machines of all clients.
+    // One core stands for the machines of all clients. So both compilers run, and a ClientHello
+    // has only the key share that the nodes choose.
     List<String> command =
         List.of(
             LocalHost.jdk("java"),
             "-Xms1g",
+            "-Djdk.tls.namedGroups=x25519",
             "-cp",
             classesFirst.isEmpty() ? path : classesFirst + File.pathSeparator + path,
             CrowdProcess.class.getName(),

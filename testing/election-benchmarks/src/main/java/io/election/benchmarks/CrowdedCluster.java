@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class CrowdedCluster implements AutoCloseable {
 
   private static final int CORE = 0;
-  private static final List<String> FLAGS = List.of("-XX:TieredStopAtLevel=1", "-Xmx256m");
   private static final String LEADS = "this node leads";
 
   private final Path jar;
@@ -36,15 +35,18 @@ final class CrowdedCluster implements AutoCloseable {
   /**
    * Starts the nodes, and waits for a leader.
    *
+   * @param compilers 1 as with {@code node.flags}, or 2 as with plain {@code java -jar}
    * @param certificates null for a cluster without TLS, which demands a password
    */
-  CrowdedCluster(Path jar, @Nullable NodeCertificates certificates, List<String> settings)
+  CrowdedCluster(
+      Path jar, int compilers, @Nullable NodeCertificates certificates, List<String> settings)
       throws Exception {
     this.jar = jar;
     this.certificates = certificates;
     List<String> all = new ArrayList<>(settings);
     all.addAll(certificates == null ? login() : certificates.settings());
-    ProcessCluster.Launcher launcher = Programs.plainNode(jar, FLAGS, all);
+    List<String> flags = List.of("-XX:TieredStopAtLevel=" + (compilers == 1 ? 1 : 4), "-Xmx256m");
+    ProcessCluster.Launcher launcher = Programs.plainNode(jar, flags, all);
     nodes =
         new ProcessCluster(
             (cluster, node) -> Programs.pinned(CORE, launcher.command(cluster, node)));

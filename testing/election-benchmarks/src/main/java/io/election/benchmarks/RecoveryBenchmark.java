@@ -27,6 +27,7 @@ final class RecoveryBenchmark {
   private final List<String> contenders;
   private final String baselineJar;
   private final String clientClasses;
+  private final int compilers;
   private final int runs;
   private final int trials;
   private final Duration limit;
@@ -43,9 +44,10 @@ final class RecoveryBenchmark {
     contenders = options.choices("--contenders", "election", "election,native-tls,baseline");
     baselineJar = options.text("--baseline-jar", "");
     clientClasses = options.text("--client-class-path", "");
+    compilers = Integer.parseInt(options.choices("--compilers", "1", "1,2").get(0));
     runs = options.count("--runs", 0);
     trials = options.number("--trials", 1);
-    limit = Duration.ofSeconds(options.number("--seconds", 120));
+    limit = Duration.ofSeconds(options.number("--seconds", 300));
     options.check();
     if (contenders.contains(BASELINE) && baselineJar.isEmpty()) {
       throw new BenchmarkOptions.Unusable("the contender baseline needs --baseline-jar");
@@ -96,6 +98,7 @@ final class RecoveryBenchmark {
     try (CrowdedCluster cluster =
             new CrowdedCluster(
                 isBaseline ? Path.of(baselineJar) : Programs.JAR,
+                compilers,
                 trial.key().equals("none") ? null : NodeCertificates.create(trial.key()),
                 List.of(
                     "election.transport=" + trial.transport(),

@@ -17,14 +17,17 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Partitions on real elections: a bean joins a group in its constructor, its tasks run, and a stop
  * waits for their checkpoints while it still owns the partitions (rule Q6). This class is the bean.
- * A test starts an application with it and with {@link #DRAIN_TIMEOUT}, calls {@link #begin}, stops
- * it, and calls {@link #check}.
+ * A test starts an application with it, {@link #DRAIN_TIMEOUT} and {@link #TTL}, calls {@link #begin},
+ * stops it, and calls {@link #check}.
  */
 @Singleton
 public class PartitionsContract {
 
   /** The value of {@code election.drain-timeout}. */
   public static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(1);
+
+  /** The value of {@code election.client.ttl}. A stall of the test must not end the leases. */
+  public static final Duration TTL = Duration.ofMinutes(1);
 
   private static final int COUNT = 3;
 
@@ -49,7 +52,9 @@ public class PartitionsContract {
     } catch (InterruptedException stop) {
       // A stop that did not wait would have released the partition after this time.
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-      if (!ownership.isLost() && checkpoints.incrementAndGet() == COUNT) {
+      if (ownership.isLost()) {
+        System.setProperty(CHECKPOINTS, "a task was too late: " + ownership);
+      } else if (checkpoints.incrementAndGet() == COUNT) {
         System.setProperty(CHECKPOINTS, "all written");
       }
     }

@@ -74,11 +74,7 @@ class MemberTls {
         .map(
             name ->
                 new PeerTlsConfiguration(
-                    usable(name, settings.nodeId()),
-                    peer.id(),
-                    identities.members(),
-                    settings.rpcTimeout(),
-                    vertx));
+                    usable(name, settings.nodeId()), peer.id(), identities.members(), vertx));
   }
 
   /** The configuration for sockets of the JDK; it follows the certificates that are in use. */

@@ -52,7 +52,7 @@ final class PeerClient implements AutoCloseable {
    */
   private static final int UNUSED_SECONDS = 45;
 
-  /** The first TLS handshake of a JVM can take longer than a call, and serves a later one. */
+  /** A new or busy peer can need longer for a TLS handshake than for a call (rules M6, N31). */
   private static final long SHORTEST_HANDSHAKE_MILLIS = 3_000;
 
   /** A connection is silent when its request has been unanswered for so many timeouts. */
@@ -112,14 +112,16 @@ final class PeerClient implements AutoCloseable {
     HttpClientOptions options =
         new HttpClientOptions()
             .setKeepAliveTimeout(UNUSED_SECONDS)
-            // A call that is given up ends neither of these, so each round would leave one behind.
+            // A call that is given up does not end this, so each round would leave one behind.
             .setConnectTimeout((int) Math.min(timeoutMillis, Integer.MAX_VALUE))
-            .setSslHandshakeTimeout(Math.max(timeoutMillis, SHORTEST_HANDSHAKE_MILLIS))
-            .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
             .setDefaultHost(address.getHost())
             .setDefaultPort(address.getPort())
             .setSsl(tls.isPresent());
     tls.ifPresent(configuration -> TlsConfigUtils.configure(options, configuration));
+    // This comes last, because the TLS configuration sets a timeout of its own.
+    options
+        .setSslHandshakeTimeout(Math.max(timeoutMillis, SHORTEST_HANDSHAKE_MILLIS))
+        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
     PoolOptions pool =
         new PoolOptions()
             .setHttp1MaxSize(

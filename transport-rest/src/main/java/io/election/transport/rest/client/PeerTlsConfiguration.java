@@ -7,11 +7,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SSLOptions;
 import io.vertx.core.net.TrustOptions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -22,19 +20,14 @@ final class PeerTlsConfiguration extends BaseTlsConfiguration {
 
   private final TlsConfiguration own;
   private final TrustOptions trust;
-  private final Duration patience;
 
   /**
    * @param own the certificate and the trust of this node, as they are now
    * @param peer the node that is called
-   * @param patience how long shaking hands may take; a peer that falls silent in the middle would
-   *     keep its connection, of which there are few
    */
-  PeerTlsConfiguration(
-      TlsConfiguration own, int peer, KnownMembers members, Duration patience, Vertx vertx) {
+  PeerTlsConfiguration(TlsConfiguration own, int peer, KnownMembers members, Vertx vertx) {
     this.own = own;
     this.trust = TrustOptions.wrap(new NamedPeerTrustManager(chain(own, vertx), peer, members));
-    this.patience = patience;
   }
 
   static X509TrustManager chain(TlsConfiguration own, Vertx vertx) {
@@ -68,10 +61,7 @@ final class PeerTlsConfiguration extends BaseTlsConfiguration {
 
   @Override
   public SSLOptions getSSLOptions() {
-    return new SSLOptions(own.getSSLOptions())
-        .setSslHandshakeTimeout(Math.max(1, patience.toMillis()))
-        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
-        .setUseAlpn(false);
+    return new SSLOptions(own.getSSLOptions()).setUseAlpn(false);
   }
 
   @Override

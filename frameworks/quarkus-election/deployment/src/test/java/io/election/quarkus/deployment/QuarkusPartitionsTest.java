@@ -17,6 +17,8 @@ class QuarkusPartitionsTest {
           // A stall must not end the leadership of the lone node.
           .overrideConfigKey("election.timeout.min", "1m")
           .overrideConfigKey("election.timeout.max", "2m")
+          .overrideConfigKey("election.client.ttl", PartitionsContract.TTL.toString())
+          .overrideConfigKey("election.named.max-ttl", PartitionsContract.TTL.toString())
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("election.drain-timeout", PartitionsContract.DRAIN_TIMEOUT.toString())
           .setAfterUndeployListener(PartitionsContract::check);
