@@ -41,6 +41,8 @@ public final class Main {
   }
 
   private static int runCommand(String... command) {
+    // N31: this makes the hello shorter than an application's, so that it waits in another line.
+    System.getProperties().putIfAbsent("jdk.tls.client.enableSessionTicketExtension", "false");
     try {
       return ElectionCommandLine.run(new ConfiguredNode(), command);
     } catch (LinkageError broken) {

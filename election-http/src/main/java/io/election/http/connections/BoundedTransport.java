@@ -11,6 +11,7 @@ import io.vertx.core.impl.VertxBuilder;
 import io.vertx.core.impl.transports.JDKTransport;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.spi.VertxServiceProvider;
+import java.util.function.BooleanSupplier;
 
 /**
  * The sockets of the JDK, where every connection is given its deadline before all else. Neither
@@ -21,10 +22,21 @@ import io.vertx.core.spi.VertxServiceProvider;
  */
 public final class BoundedTransport extends JDKTransport implements VertxServiceProvider {
 
+  /** Vert.x creates this class, so no bean can pass it to a constructor. */
+  private static volatile BooleanSupplier isLeader = () -> true;
+
   private final int limit = ConnectionLimit.ofThisProcess().all();
   private final Gate gate = new Gate(new OpenConnections(limit));
   private final HandshakeQueue handshakes =
-      new HandshakeQueue(Runtime.getRuntime().availableProcessors(), System::nanoTime);
+      new HandshakeQueue(
+          Runtime.getRuntime().availableProcessors(),
+          System::nanoTime,
+          () -> isLeader.getAsBoolean());
+
+  /** Sets what tells, without blocking, whether this node leads. Until then it counts as leader. */
+  public static void askForRole(BooleanSupplier leads) {
+    isLeader = leads;
+  }
 
   @Override
   public void init(VertxBuilder builder) {

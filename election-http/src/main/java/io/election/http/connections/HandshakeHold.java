@@ -5,7 +5,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,6 @@ final class HandshakeHold extends ChannelDuplexHandler {
   private static final int HANDSHAKE_RECORD = 22;
   private static final int RECORD_HEADER = 5;
   private static final int MESSAGE_HEADER = 4;
-  private static final int SESSION_ID = RECORD_HEADER + MESSAGE_HEADER + 34;
 
   private final HandshakeQueue queue;
 
@@ -50,11 +48,8 @@ final class HandshakeHold extends ChannelDuplexHandler {
       context.pipeline().remove(this);
       passOn(context);
     } else if (place == null && hasWholeRecord(held)) {
-      // The loop reads its connections before a scheduled task, but not before an executed one.
-      Runnable start = () -> passOn(context);
-      place =
-          queue.add(
-              kindOf(held), () -> context.executor().schedule(start, 0, TimeUnit.NANOSECONDS));
+      // The length of a hello depends on the client's TLS library and on its settings.
+      place = queue.add(recordLength(held), context.executor(), () -> passOn(context));
     }
   }
 
@@ -75,19 +70,6 @@ final class HandshakeHold extends ChannelDuplexHandler {
 
   private static int recordLength(ByteBuf bytes) {
     return bytes.getUnsignedShort(RECORD_HEADER - Short.BYTES);
-  }
-
-  /**
-   * Returns a hash of the hello's list of cipher suites, which follows its session id. It depends
-   * on the client's TLS library, so a health probe does not share the line of Java clients.
-   */
-  private static int kindOf(ByteBuf hello) {
-    int end = hello.readableBytes();
-    int list = end > SESSION_ID ? SESSION_ID + 1 + hello.getUnsignedByte(SESSION_ID) : end;
-    int suites = list + Short.BYTES;
-    return suites <= end
-        ? hello.slice(suites, Math.min(hello.getUnsignedShort(list), end - suites)).hashCode()
-        : 0;
   }
 
   private void passOn(ChannelHandlerContext context) {

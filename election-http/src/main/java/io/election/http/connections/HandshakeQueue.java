@@ -1,11 +1,16 @@
 package io.election.http.connections;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets only a few TLS handshakes run at once, and chooses the next one (rule N31). Otherwise a
@@ -14,15 +19,26 @@ import java.util.function.LongSupplier;
  * <p>Each kind of client has a line of its own, and the lines take turns. So a client does not wait
  * behind a crowd of another kind. Thread-safe.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the pipeline.
 final class HandshakeQueue {
 
-  /** If the oldest has waited so long, its client may give up soon, so the newest goes first. */
+  /** A line is crowded when its oldest has waited so long. The newest then goes first. */
   static final Duration LONG_WAIT = Duration.ofMillis(500);
 
   /** The oldest still gets one of so many turns, so that the front of a line keeps moving. */
   static final int TURNS_FOR_THE_OLDEST = 8;
 
+  /**
+   * On a node that does not lead, a crowded line pauses so many times as long as a handshake took.
+   * That node can only refer the crowd to the leader, and must answer heartbeats in time.
+   */
+  static final int PAUSE_IN_HANDSHAKES = 8;
+
+  /** The first handshakes of a JVM take far longer than the later ones. */
+  static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
   private final LongSupplier clock;
+  private final BooleanSupplier isLeader;
 
   // Guarded by this. The line with the next turn comes first, and none is empty.
   private final Map<Integer, Line> lines = new LinkedHashMap<>();
@@ -32,61 +48,91 @@ final class HandshakeQueue {
    * Creates an empty queue.
    *
    * @param clock monotonic, in nanoseconds
+   * @param isLeader tells without blocking whether this node leads
    */
-  HandshakeQueue(int mostAtOnce, LongSupplier clock) {
+  HandshakeQueue(int mostAtOnce, LongSupplier clock, BooleanSupplier isLeader) {
     this.freeTurns = mostAtOnce;
     this.clock = clock;
+    this.isLeader = isLeader;
   }
 
   /**
    * Lets a handshake wait for its turn, which lasts until it leaves its place.
    *
    * @param kind the same for clients that are alike
-   * @param start runs on any thread, and must only hand the work to another one
+   * @param loop the connection's event loop, which runs {@code start}
    */
-  synchronized Place add(int kind, Runnable start) {
-    Place place = new Place(kind, start);
-    lines.computeIfAbsent(kind, any -> new Line()).waiting.addLast(place);
+  synchronized Place add(int kind, ScheduledExecutorService loop, Runnable start) {
+    Place place = new Place(lines.computeIfAbsent(kind, Line::new), loop, start);
+    place.line.waiting.addLast(place);
     startNext();
     return place;
   }
 
   private void startNext() {
-    if (freeTurns > 0 && !lines.isEmpty()) {
-      Line line = lines.values().iterator().next();
-      Place next = line.takeNext();
-      lines.remove(next.kind);
-      if (!line.waiting.isEmpty()) {
-        lines.put(next.kind, line);
+    while (freeTurns > 0) {
+      Line line = nextLine();
+      if (line == null) {
+        return;
       }
       freeTurns--;
-      next.hasTurn = true;
-      next.start.run();
+      line.startNext();
+      lines.remove(line.kind);
+      if (!line.waiting.isEmpty()) {
+        lines.put(line.kind, line);
+      }
     }
+  }
+
+  private @Nullable Line nextLine() {
+    return lines.values().stream().filter(line -> line.pauses == 0).findFirst().orElse(null);
+  }
+
+  private synchronized void endPause(Line line) {
+    line.pauses--;
+    startNext();
   }
 
   private final class Line {
 
+    private final int kind;
     private final Deque<Place> waiting = new ArrayDeque<>();
     private long crowdedTurns;
+    private int pauses;
 
-    private Place takeNext() {
-      boolean isCrowded = clock.getAsLong() - waiting.getFirst().sinceNanos >= LONG_WAIT.toNanos();
-      boolean isForNewest = isCrowded && ++crowdedTurns % TURNS_FOR_THE_OLDEST != 0;
-      return isForNewest ? waiting.removeLast() : waiting.removeFirst();
+    private Line(int kind) {
+      this.kind = kind;
+    }
+
+    private boolean isCrowded() {
+      return !waiting.isEmpty()
+          && clock.getAsLong() - waiting.getFirst().sinceNanos >= LONG_WAIT.toNanos();
+    }
+
+    private void startNext() {
+      boolean isForNewest = isCrowded() && ++crowdedTurns % TURNS_FOR_THE_OLDEST != 0;
+      Place next = isForNewest ? waiting.removeLast() : waiting.removeFirst();
+      next.hasTurn = true;
+      next.sinceNanos = clock.getAsLong();
+      // The loop reads its connections before a scheduled task, but not before an executed one.
+      next.loop.schedule(next.start, 0, NANOSECONDS);
     }
   }
 
   /** The place of one handshake in the queue. */
   final class Place {
 
-    private final int kind;
+    private final Line line;
+    private final ScheduledExecutorService loop;
     private final Runnable start;
-    private final long sinceNanos = clock.getAsLong();
     private boolean hasTurn;
 
-    private Place(int kind, Runnable start) {
-      this.kind = kind;
+    /** When its wait began, or its turn once it has one. */
+    private long sinceNanos = clock.getAsLong();
+
+    private Place(Line line, ScheduledExecutorService loop, Runnable start) {
+      this.line = line;
+      this.loop = loop;
       this.start = start;
     }
 
@@ -94,16 +140,22 @@ final class HandshakeQueue {
     void leave() {
       synchronized (HandshakeQueue.this) {
         if (hasTurn) {
-          hasTurn = false;
-          freeTurns++;
-          startNext();
-        } else {
-          Line line = lines.get(kind);
-          if (line != null && line.waiting.remove(this) && line.waiting.isEmpty()) {
-            lines.remove(kind);
-          }
+          endTurn();
+        } else if (line.waiting.remove(this) && line.waiting.isEmpty()) {
+          lines.remove(line.kind);
         }
       }
+    }
+
+    private void endTurn() {
+      hasTurn = false;
+      freeTurns++;
+      if (line.isCrowded() && !isLeader.getAsBoolean()) {
+        long nanos = PAUSE_IN_HANDSHAKES * (clock.getAsLong() - sinceNanos);
+        line.pauses++;
+        loop.schedule(() -> endPause(line), Math.min(nanos, LONGEST_PAUSE.toNanos()), NANOSECONDS);
+      }
+      startNext();
     }
   }
 }

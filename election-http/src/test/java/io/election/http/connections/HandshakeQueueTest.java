@@ -17,6 +17,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HandshakeQueueTest {
 
@@ -29,11 +31,12 @@ class HandshakeQueueTest {
   private final BufferBudget budget = new BufferBudget(10_000);
   private final OpenConnections connections = new OpenConnections(1_000);
   private long nowNanos;
-  private HandshakeQueue queue = new HandshakeQueue(1, () -> nowNanos);
+  private boolean isLeader = true;
+  private HandshakeQueue queue = new HandshakeQueue(1, () -> nowNanos, () -> isLeader);
 
   @Test
   void onlySoManyRunAtOnceInTheOrderOfArrival() {
-    queue = new HandshakeQueue(2, () -> nowNanos);
+    queue = new HandshakeQueue(2, () -> nowNanos, () -> isLeader);
     Stream.of("a", "b", "c", "d").forEach(this::connect);
     nowNanos += LONG_WAIT.toNanos() - 1;
     assertThat(started).containsExactly("a", "b");
@@ -69,15 +72,47 @@ class HandshakeQueueTest {
   }
 
   @Test
-  void clientsWithOtherCipherSuitesTakeTurnsWithACrowd() {
-    Stream.of("a", "b", "c", "d").forEach(name -> open(hello(name, "JAVA")));
-    open(hello("scrape", "GO"));
-    open(hello("gone", "PYTHON")).close().syncUninterruptibly();
-    open(hello("probe", "CURL"));
+  void clientsWithHellosOfOtherLengthsTakeTurnsWithACrowd() {
+    Stream.of("a", "b", "c", "d").forEach(this::connect);
+    open(hello("peer", 30));
+    open(hello("gone", 40)).close().syncUninterruptibly();
+    open(hello("probe", 50));
 
     answer(5);
 
-    assertThat(started).containsExactly("a", "b", "scrape", "probe", "c", "d");
+    assertThat(started).containsExactly("a", "b", "peer", "probe", "c", "d");
+  }
+
+  @Test
+  void aFollowerMakesNoPauseWithoutACrowd() {
+    isLeader = false;
+    Stream.of("a", "b").forEach(this::connect);
+    nowNanos += LONG_WAIT.toNanos() - 1;
+
+    answer(1);
+
+    assertThat(started).containsExactly("a", "b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, 240", "2000, 1000"})
+  void aFollowerPausesACrowdedLineAndServesTheOthers(long handshakeMillis, long pauseMillis) {
+    Stream.of("a", "b", "c").forEach(this::connect);
+    nowNanos += LONG_WAIT.toNanos();
+    answer(1);
+    EmbeddedChannel running = unanswered.element();
+    running.freezeTime();
+
+    isLeader = false;
+    nowNanos += TimeUnit.MILLISECONDS.toNanos(handshakeMillis);
+    answer(1);
+    open(hello("peer", 30));
+    answer(1);
+    advance(running, pauseMillis - 1);
+    assertThat(started).containsExactly("a", "c", "peer");
+
+    advance(running, 1);
+    assertThat(started).containsExactly("a", "c", "peer", "b");
   }
 
   @Test
@@ -178,7 +213,7 @@ class HandshakeQueueTest {
   }
 
   private EmbeddedChannel connect(String name) {
-    return open(hello(name));
+    return open(hello(name, 20));
   }
 
   private EmbeddedChannel open(ByteBuf firstBytes) {
@@ -206,11 +241,9 @@ class HandshakeQueueTest {
     return header.writeBytes(body.getBytes(US_ASCII));
   }
 
-  /** The same with a version, a random value, a session id and these cipher suites. */
-  private static ByteBuf hello(String name, String suites) {
-    String zero = "\0";
-    String start = zero.repeat(34) + (char) 32 + zero.repeat(33);
-    return hello(start + (char) suites.length() + suites + " " + name);
+  /** The same with this length of the body. */
+  private static ByteBuf hello(String name, int length) {
+    return hello(name + " ".repeat(Math.max(0, length - name.length())));
   }
 
   private static ByteBuf text(String text) {
@@ -228,6 +261,12 @@ class HandshakeQueueTest {
       unanswered.remove().writeOutbound(text("answer"));
       runTasks();
     }
+  }
+
+  private void advance(EmbeddedChannel connection, long millis) {
+    connection.advanceTimeBy(millis, TimeUnit.MILLISECONDS);
+    connection.runPendingTasks();
+    runTasks();
   }
 
   private void runTasks() {

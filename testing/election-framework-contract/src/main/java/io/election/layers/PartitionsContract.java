@@ -17,8 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Partitions on real elections: a bean joins a group in its constructor, its tasks run, and a stop
  * waits for their checkpoints while it still owns the partitions (rule Q6). This class is the bean.
- * A test starts an application with it, {@link #DRAIN_TIMEOUT} and {@link #TTL}, calls {@link #begin},
- * stops it, and calls {@link #check}.
+ * A test starts an application with it, {@link #DRAIN_TIMEOUT} and {@link #TTL}, calls {@link
+ * #begin}, stops it, and calls {@link #check}.
  */
 @Singleton
 public class PartitionsContract {

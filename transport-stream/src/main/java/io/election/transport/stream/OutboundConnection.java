@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,10 @@ final class OutboundConnection implements SocketWire.Endpoint {
           credentials.tls().map(tls -> tls.createSSLEngine(peer.host(), peer.port())).orElse(null);
       if (engine != null) {
         engine.setUseClientMode(true);
+        // N31: this makes the hello longer than a client's, so that it waits in another line.
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"http/1.1"});
+        engine.setSSLParameters(parameters);
       }
       SocketWire socket = new SocketWire(dialer.reactor(), SocketChannel.open(), engine, this);
       wire = socket;

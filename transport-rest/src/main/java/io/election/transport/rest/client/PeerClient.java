@@ -19,6 +19,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.impl.VertxInternal;
@@ -26,6 +27,7 @@ import io.vertx.core.net.SocketAddress;
 import jakarta.ws.rs.core.MediaType;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -118,10 +120,13 @@ final class PeerClient implements AutoCloseable {
             .setDefaultPort(address.getPort())
             .setSsl(tls.isPresent());
     tls.ifPresent(configuration -> TlsConfigUtils.configure(options, configuration));
-    // This comes last, because the TLS configuration sets a timeout of its own.
+    // These come last, because the TLS configuration sets them too.
     options
         .setSslHandshakeTimeout(Math.max(timeoutMillis, SHORTEST_HANDSHAKE_MILLIS))
-        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
+        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
+        // N31: this makes the hello longer than a client's, so that it waits in another line.
+        .setUseAlpn(tls.isPresent())
+        .setAlpnVersions(List.of(HttpVersion.HTTP_1_1));
     PoolOptions pool =
         new PoolOptions()
             .setHttp1MaxSize(

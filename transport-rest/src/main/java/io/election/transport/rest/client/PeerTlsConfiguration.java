@@ -61,7 +61,7 @@ final class PeerTlsConfiguration extends BaseTlsConfiguration {
 
   @Override
   public SSLOptions getSSLOptions() {
-    return new SSLOptions(own.getSSLOptions()).setUseAlpn(false);
+    return own.getSSLOptions();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.election.transport.rest.client;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Member;
@@ -14,6 +16,7 @@ import io.vertx.core.net.SSLOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +53,11 @@ class SlowHandshakeTest {
                       .await()
                       .atMost(Duration.ofMinutes(1)))
           .hasStackTraceContaining("handshake timed out after 3000ms");
+      try (Socket peer = mute.accept()) {
+        assertThat(new String(peer.getInputStream().readAllBytes(), ISO_8859_1))
+            .as("the hello, whose length must differ from a client's (rule N31)")
+            .contains("http/1.1");
+      }
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().join();
     }
