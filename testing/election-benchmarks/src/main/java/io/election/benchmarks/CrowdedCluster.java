@@ -77,9 +77,14 @@ final class CrowdedCluster implements AutoCloseable {
     return certificates == null ? "" : certificates.trusted().toString();
   }
 
-  /** Starts {@code election run} for a name of its own, and waits until its program runs. */
+  /**
+   * Starts {@code election run} for a name of its own, and waits until its program runs. A shell
+   * starts it again after each loss, as a service manager does.
+   */
   void addRun() {
-    List<String> command = LocalHost.java("-jar", jar.toString(), "run");
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "while :; do \"$@\"; sleep 1; done", "sh"));
+    command.addAll(LocalHost.java("-jar", jar.toString(), "run"));
     ProcessCluster.NODES.forEach(node -> command.add("--url=" + url(node)));
     command.add("--election=run-" + runs.size());
     command.add(
@@ -147,11 +152,9 @@ final class CrowdedCluster implements AutoCloseable {
 
   /** Asks for the health of a node on a new connection, and returns the exit code of curl. */
   int probe(int node) {
-    List<String> command = new ArrayList<>(List.of("curl", "-sf", "--noproxy", "*", "-m", "10"));
-    command.add(url(node) + "/q/health/live");
-    if (certificates != null) {
-      command.addAll(List.of("--cacert", authority()));
-    }
+    // Like the probes of Kubernetes, this one does not check the certificate.
+    List<String> command =
+        List.of("curl", "-sfk", "--noproxy", "*", "-m", "10", url(node) + "/q/health/live");
     Path log = nodes.log(node).resolveSibling("probes.log");
     try (LoggedProcess curl = new LoggedProcess(Programs.pinned(Crowd.CORE, command), log)) {
       return curl.exitCode();
