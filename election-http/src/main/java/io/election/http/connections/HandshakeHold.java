@@ -24,6 +24,8 @@ final class HandshakeHold extends ChannelDuplexHandler {
   private static final int HANDSHAKE_RECORD = 22;
   private static final int RECORD_HEADER = 5;
   private static final int MESSAGE_HEADER = 4;
+  private static final int SESSION_ID = RECORD_HEADER + MESSAGE_HEADER + 34;
+  private static final int PRE_SHARED_KEY = 41;
 
   private final HandshakeQueue queue;
 
@@ -48,8 +50,7 @@ final class HandshakeHold extends ChannelDuplexHandler {
       context.pipeline().remove(this);
       passOn(context);
     } else if (place == null && hasWholeRecord(held)) {
-      // The length of a hello depends on the client's TLS library and on its settings.
-      place = queue.add(recordLength(held), context.executor(), () -> passOn(context));
+      place = queue.add(kindOf(held), context.executor(), () -> passOn(context));
     }
   }
 
@@ -70,6 +71,28 @@ final class HandshakeHold extends ChannelDuplexHandler {
 
   private static int recordLength(ByteBuf bytes) {
     return bytes.getUnsignedShort(RECORD_HEADER - Short.BYTES);
+  }
+
+  /**
+   * Returns the length of the hello, which depends on the client's TLS library and settings. The
+   * ticket of a resumed session is left out, because its length varies. It is the last extension.
+   */
+  private static int kindOf(ByteBuf bytes) {
+    ByteBuf hello = bytes.slice(0, RECORD_HEADER + recordLength(bytes));
+    try {
+      // The session id, the cipher suites, the compression methods and the extensions' length.
+      hello.skipBytes(SESSION_ID);
+      hello.skipBytes(hello.readUnsignedByte());
+      hello.skipBytes(hello.readUnsignedShort());
+      hello.skipBytes(hello.readUnsignedByte() + Short.BYTES);
+      while (hello.isReadable() && hello.getUnsignedShort(hello.readerIndex()) != PRE_SHARED_KEY) {
+        hello.skipBytes(Short.BYTES);
+        hello.skipBytes(hello.readUnsignedShort());
+      }
+      return hello.readerIndex();
+    } catch (IndexOutOfBoundsException cutShort) {
+      return hello.capacity();
+    }
   }
 
   private void passOn(ChannelHandlerContext context) {

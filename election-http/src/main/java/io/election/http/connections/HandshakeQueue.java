@@ -85,7 +85,10 @@ final class HandshakeQueue {
   }
 
   private @Nullable Line nextLine() {
-    return lines.values().stream().filter(line -> line.pauses == 0).findFirst().orElse(null);
+    return lines.values().stream()
+        .filter(line -> line.pauses == 0 || isLeader.getAsBoolean())
+        .findFirst()
+        .orElse(null);
   }
 
   private synchronized void endPause(Line line) {

@@ -84,6 +84,35 @@ class HandshakeQueueTest {
   }
 
   @Test
+  void resumedSessionsShareTheLineOfTheirKind() {
+    open(withTicket("a", ""));
+    open(withTicket("b", "1"));
+    open(withTicket("c", "123"));
+    open(withTicket("d", ""));
+    open(withTicket("peer", "1"));
+
+    answer(4);
+
+    assertThat(started).containsExactly("a", "b", "peer", "c", "d");
+  }
+
+  @Test
+  void aNewLeaderEndsItsPause() {
+    isLeader = false;
+    Stream.of("a", "b", "c").forEach(this::connect);
+    answer(1);
+    unanswered.element().freezeTime();
+    nowNanos += LONG_WAIT.toNanos();
+    answer(1);
+    assertThat(started).containsExactly("a", "b");
+
+    isLeader = true;
+    connect("d");
+
+    assertThat(started).containsExactly("a", "b", "d");
+  }
+
+  @Test
   void aFollowerMakesNoPauseWithoutACrowd() {
     isLeader = false;
     Stream.of("a", "b").forEach(this::connect);
@@ -244,6 +273,17 @@ class HandshakeQueueTest {
   /** The same with this length of the body. */
   private static ByteBuf hello(String name, int length) {
     return hello(name + " ".repeat(Math.max(0, length - name.length())));
+  }
+
+  /** A well-formed hello whose first extension holds the name. A ticket may be empty for none. */
+  private static ByteBuf withTicket(String name, String ticket) {
+    String beforeExtensions = "\0".repeat(40);
+    return hello(
+        beforeExtensions + extension(0, name) + (ticket.isEmpty() ? "" : extension(41, ticket)));
+  }
+
+  private static String extension(int type, String data) {
+    return "\0" + (char) type + "\0" + (char) data.length() + data;
   }
 
   private static ByteBuf text(String text) {

@@ -67,6 +67,9 @@ final class Peer implements AutoCloseable {
   private final OutageBreaker outage;
   private volatile PeerClient client;
 
+  /** The client of the latest {@link #reconnect}, whose handshake may end before an earlier one. */
+  private volatile @Nullable PeerClient newest;
+
   /**
    * @param vertx has the event loop on which the peer is called
    * @param guards by what they guard; a peer has the same ones at each of its addresses
@@ -112,6 +115,7 @@ final class Peer implements AutoCloseable {
    */
   void reconnect() {
     PeerClient next = connect();
+    newest = next;
     next.options(
             path(NOTHING),
             new CompletableFuture<>()
@@ -120,7 +124,11 @@ final class Peer implements AutoCloseable {
         .with(answer -> replaceBy(next), failure -> replaceBy(next));
   }
 
-  private void replaceBy(PeerClient next) {
+  private synchronized void replaceBy(PeerClient next) {
+    if (!next.equals(newest)) {
+      next.close();
+      return;
+    }
     PeerClient old = client;
     client = next;
     CompletableFuture.delayedExecutor(settings.rpcTimeout().toNanos(), TimeUnit.NANOSECONDS)
@@ -292,6 +300,7 @@ final class Peer implements AutoCloseable {
   @Override
   public void close() {
     connection.stop();
+    newest = null;
     client.close();
   }
 }

@@ -110,6 +110,7 @@ final class PeerClient implements AutoCloseable {
     silenceNanos = TIMEOUTS_UNTIL_SILENT * settings.rpcTimeout().toNanos();
     eventLoop = task -> runOn(vertx, task);
     timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
+    long handshakeMillis = Math.max(timeoutMillis, SHORTEST_HANDSHAKE_MILLIS);
     URI address = address(peer, tls.isPresent());
     HttpClientOptions options =
         new HttpClientOptions()
@@ -122,15 +123,17 @@ final class PeerClient implements AutoCloseable {
     tls.ifPresent(configuration -> TlsConfigUtils.configure(options, configuration));
     // These come last, because the TLS configuration sets them too.
     options
-        .setSslHandshakeTimeout(Math.max(timeoutMillis, SHORTEST_HANDSHAKE_MILLIS))
+        .setSslHandshakeTimeout(handshakeMillis)
         .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
         // N31: this makes the hello longer than a client's, so that it waits in another line.
         .setUseAlpn(tls.isPresent())
         .setAlpnVersions(List.of(HttpVersion.HTTP_1_1));
+    // A silent peer keeps each connection for so long, and further calls must still find room.
+    int timeouts =
+        TIMEOUTS_UNTIL_SILENT + (tls.isPresent() ? (int) (handshakeMillis / timeoutMillis) : 0);
     PoolOptions pool =
         new PoolOptions()
-            .setHttp1MaxSize(
-                TIMEOUTS_UNTIL_SILENT * CallSpacing.MOST_CALLS + CONNECTIONS_BESIDE_HEARTBEATS)
+            .setHttp1MaxSize(timeouts * CallSpacing.MOST_CALLS + CONNECTIONS_BESIDE_HEARTBEATS)
             // A call that finds no connection free fails at once: queueing sends it out of turn.
             .setMaxWaitQueueSize(0);
     http =

@@ -11,6 +11,7 @@ import io.election.api.transport.TransportSettings;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.tls.BaseTlsConfiguration;
 import io.quarkus.tls.TlsConfiguration;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SSLOptions;
 import java.io.IOException;
@@ -22,13 +23,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A TLS handshake with a busy peer outlasts its call, so that it serves a later one (rule M6). */
 @QuarkusTest
 class SlowHandshakeTest {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** The most calls that begin while one handshake is pending. */
+  private static final int CALLS = 3 * CallSpacing.MOST_CALLS;
 
   private static final TlsConfiguration IMPATIENT =
       new BaseTlsConfiguration() {
@@ -41,18 +46,20 @@ class SlowHandshakeTest {
       };
 
   @Test
-  void neitherTheCallNorTheTlsConfigurationShortensAHandshake() throws IOException {
+  void handshakesOutlastTheirCallsAndLeaveRoomForLaterOnes() throws IOException {
     Vertx vertx = new PeerEventLoop().start();
-    try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    try (ServerSocket mute = new ServerSocket(0, CALLS, InetAddress.getLoopbackAddress());
         PeerClient client = clientOf(vertx, mute.getLocalPort())) {
+      List<CompletableFuture<PeerClient.Answer>> calls =
+          Stream.generate(() -> client.options("/", new CompletableFuture<>()))
+              .limit(CALLS)
+              .map(Uni::subscribeAsCompletionStage)
+              .toList();
 
-      assertThatThrownBy(
-              () ->
-                  client
-                      .options("/", new CompletableFuture<>())
-                      .await()
-                      .atMost(Duration.ofMinutes(1)))
-          .hasStackTraceContaining("handshake timed out after 3000ms");
+      for (CompletableFuture<PeerClient.Answer> call : calls) {
+        assertThatThrownBy(() -> call.get(1, TimeUnit.MINUTES))
+            .hasStackTraceContaining("handshake timed out after 3000ms");
+      }
       try (Socket peer = mute.accept()) {
         assertThat(new String(peer.getInputStream().readAllBytes(), ISO_8859_1))
             .as("the hello, whose length must differ from a client's (rule N31)")
