@@ -17,11 +17,11 @@ class HandshakeRole {
   void start(
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
       ElectionMonitor monitor) {
-    BoundedTransport.askForRole(() -> monitor.status().role() == Role.LEADER);
+    BoundedTransport.setLeaderCheck(() -> monitor.status().role() == Role.LEADER);
   }
 
   /** The server outlives the beans. */
   void stop(@Observes ShutdownEvent shutdown) {
-    BoundedTransport.askForRole(() -> true);
+    BoundedTransport.setLeaderCheck(() -> true);
   }
 }

@@ -34,7 +34,7 @@ public final class BoundedTransport extends JDKTransport implements VertxService
           () -> isLeader.getAsBoolean());
 
   /** Sets what tells, without blocking, whether this node leads. Until then it counts as leader. */
-  public static void askForRole(BooleanSupplier leads) {
+  public static void setLeaderCheck(BooleanSupplier leads) {
     isLeader = leads;
   }
 
