@@ -47,7 +47,7 @@ final class RecoveryBenchmark {
     compilers = Integer.parseInt(options.choices("--compilers", "1", "1,2").get(0));
     runs = options.count("--runs", 0);
     trials = options.number("--trials", 1);
-    limit = Duration.ofSeconds(options.number("--seconds", 300));
+    limit = Duration.ofSeconds(options.number("--seconds", 120));
     options.check();
     if (contenders.contains(BASELINE) && baselineJar.isEmpty()) {
       throw new BenchmarkOptions.Unusable("the contender baseline needs --baseline-jar");
