@@ -29,8 +29,8 @@ final class HandshakeQueue {
   static final int TURNS_FOR_THE_OLDEST = 8;
 
   /**
-   * On a node that does not lead, a crowded line pauses so many times as long as a handshake took.
-   * That node can only refer the crowd to the leader, and must answer heartbeats in time.
+   * On a node that does not lead, an overloaded line pauses so many times as long as a handshake
+   * took. That node can only refer the crowd to the leader, and must answer heartbeats in time.
    */
   static final int PAUSE_IN_HANDSHAKES = 8;
 
@@ -102,6 +102,7 @@ final class HandshakeQueue {
     private final Deque<Place> waiting = new ArrayDeque<>();
     private long crowdedTurns;
     private int pauses;
+    private boolean hasLostClient;
 
     private Line(int kind) {
       this.kind = kind;
@@ -110,6 +111,11 @@ final class HandshakeQueue {
     private boolean isCrowded() {
       return !waiting.isEmpty()
           && clock.getAsLong() - waiting.getFirst().sinceNanos >= LONG_WAIT.toNanos();
+    }
+
+    /** A burst of clients that all wait for their turns is no overload. */
+    private boolean isOverloaded() {
+      return hasLostClient && isCrowded();
     }
 
     private void startNext() {
@@ -144,16 +150,23 @@ final class HandshakeQueue {
       synchronized (HandshakeQueue.this) {
         if (hasTurn) {
           endTurn();
-        } else if (line.waiting.remove(this) && line.waiting.isEmpty()) {
-          lines.remove(line.kind);
+        } else if (line.waiting.remove(this)) {
+          giveUp();
         }
+      }
+    }
+
+    private void giveUp() {
+      line.hasLostClient = true;
+      if (line.waiting.isEmpty()) {
+        lines.remove(line.kind);
       }
     }
 
     private void endTurn() {
       hasTurn = false;
       freeTurns++;
-      if (line.isCrowded() && !isLeader.getAsBoolean()) {
+      if (line.isOverloaded() && !isLeader.getAsBoolean()) {
         long nanos = PAUSE_IN_HANDSHAKES * (clock.getAsLong() - sinceNanos);
         line.pauses++;
         loop.schedule(() -> endPause(line), Math.min(nanos, LONGEST_PAUSE.toNanos()), NANOSECONDS);

@@ -100,6 +100,7 @@ class HandshakeQueueTest {
   void aNewLeaderEndsItsPause() {
     isLeader = false;
     Stream.of("a", "b", "c").forEach(this::connect);
+    giveUp();
     answer(1);
     unanswered.element().freezeTime();
     nowNanos += LONG_WAIT.toNanos();
@@ -116,6 +117,7 @@ class HandshakeQueueTest {
   void aFollowerMakesNoPauseWithoutACrowd() {
     isLeader = false;
     Stream.of("a", "b").forEach(this::connect);
+    giveUp();
     nowNanos += LONG_WAIT.toNanos() - 1;
 
     answer(1);
@@ -123,10 +125,26 @@ class HandshakeQueueTest {
     assertThat(started).containsExactly("a", "b");
   }
 
+  @Test
+  void aFollowerMakesNoPauseForABurstInWhichNobodyGivesUp() {
+    isLeader = false;
+    connect("earlier");
+    giveUp();
+    answer(1);
+    Stream.of("a", "b", "c").forEach(this::connect);
+    all.forEach(EmbeddedChannel::freezeTime);
+    nowNanos += LONG_WAIT.toNanos();
+
+    answer(1);
+
+    assertThat(started).containsExactly("earlier", "a", "c");
+  }
+
   @ParameterizedTest
   @CsvSource({"30, 240", "2000, 1000"})
-  void aFollowerPausesACrowdedLineAndServesTheOthers(long handshakeMillis, long pauseMillis) {
+  void aFollowerPausesAnOverloadedLineAndServesTheOthers(long handshakeMillis, long pauseMillis) {
     Stream.of("a", "b", "c").forEach(this::connect);
+    giveUp();
     nowNanos += LONG_WAIT.toNanos();
     answer(1);
     EmbeddedChannel running = unanswered.element();
@@ -243,6 +261,11 @@ class HandshakeQueueTest {
 
   private EmbeddedChannel connect(String name) {
     return open(hello(name, 20));
+  }
+
+  /** Lets a client join the usual line, and close its connection before its turn. */
+  private void giveUp() {
+    connect("gone").close().syncUninterruptibly();
   }
 
   private EmbeddedChannel open(ByteBuf firstBytes) {
