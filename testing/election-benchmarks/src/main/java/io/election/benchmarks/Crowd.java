@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/** Runs a {@link CrowdProcess} on one core, and notes when its clients lead. Thread-safe. */
+/** Runs a {@link CrowdProcess}, and notes when its clients lead. Thread-safe. */
 final class Crowd implements AutoCloseable {
 
   static final int CORE = 1;
@@ -38,7 +38,7 @@ final class Crowd implements AutoCloseable {
       throws IOException {
     this.clients = clients;
     String path = System.getProperty("java.class.path");
-    // One core stands for the machines of all clients. So both compilers run, and a ClientHello
+    // One process stands for the machines of all clients. So both compilers run, and a ClientHello
     // has only the key share that the nodes choose.
     List<String> command =
         List.of(
@@ -52,9 +52,12 @@ final class Crowd implements AutoCloseable {
             String.valueOf(clients),
             urls,
             authority);
+    // Only the nodes of a cluster have a core of their own.
     process =
         LoggedProcess.reporting(
-            Programs.pinned(CORE, command), log, (crowd, line) -> note(Integer.parseInt(line)));
+            engine.equals("raft") ? Programs.pinned(CORE, command) : command,
+            log,
+            (crowd, line) -> note(Integer.parseInt(line)));
   }
 
   private synchronized void note(int count) {
@@ -63,11 +66,9 @@ final class Crowd implements AutoCloseable {
     changedNanos = System.nanoTime();
   }
 
-  /** Waits until all clients have joined and lead. */
-  void awaitCalm() throws InterruptedException {
-    if (awaitRecovery(Duration.ofSeconds(30 + clients / 2)).isEmpty()) {
-      throw new IllegalStateException("the clients are too many even without a fault");
-    }
+  /** Waits until all clients have joined and lead, and returns whether they did in time. */
+  boolean awaitCalm() throws InterruptedException {
+    return awaitRecovery(Duration.ofSeconds(30 + clients / 2)).isPresent();
   }
 
   synchronized void faultBegins() {

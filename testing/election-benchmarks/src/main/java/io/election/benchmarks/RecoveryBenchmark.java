@@ -17,6 +17,7 @@ import java.util.SortedMap;
 final class RecoveryBenchmark {
 
   private static final String BASELINE = "baseline";
+  private static final String TOO_MANY = "not all clients led even before the fault";
   private static final Duration OUTAGE = Duration.ofSeconds(10);
 
   private final String engine;
@@ -33,7 +34,12 @@ final class RecoveryBenchmark {
   private final Duration limit;
   private int failures;
 
-  private record Trial(int clients, String key, String transport, String fault, String contender) {}
+  private record Trial(int clients, String key, String transport, String fault, String contender) {
+
+    String cells() {
+      return String.join(" | ", String.valueOf(clients), key, transport, fault, contender);
+    }
+  }
 
   RecoveryBenchmark(BenchmarkOptions options) {
     engine = options.choices("--engine", "raft", "raft,jdbc,etcd").get(0);
@@ -113,7 +119,11 @@ final class RecoveryBenchmark {
       for (int run = 0; run < runs; run++) {
         cluster.addRun();
       }
-      crowd.awaitCalm();
+      if (!crowd.awaitCalm()) {
+        failures += isBaseline ? 0 : 1;
+        Markdown.row("%s | | %s | | |", trial.cells(), TOO_MANY);
+        return;
+      }
       Instant began = Instant.now();
       crowd.faultBegins();
       List<Integer> running = cluster.suffer(trial.fault());
@@ -126,12 +136,8 @@ final class RecoveryBenchmark {
           failures++;
         }
         Markdown.row(
-            "%d | %s | %s | %s | %s | %d | %s | %s | %s",
-            trial.clients(),
-            trial.key(),
-            trial.transport(),
-            trial.fault(),
-            trial.contender(),
+            "%s | %d | %s | %s | %s",
+            trial.cells(),
             crowd.mostLost(),
             cell(seconds),
             cells(began, cluster.leaderships().tailMap(began)),
@@ -148,7 +154,9 @@ final class RecoveryBenchmark {
       }
       String urls = EtcdServers.addresses(server.ports());
       try (Crowd crowd = new Crowd(clientClasses, engine, clients, urls, "")) {
-        crowd.awaitCalm();
+        if (!crowd.awaitCalm()) {
+          throw new AssertionError(TOO_MANY);
+        }
         server.kill();
         Thread.sleep(OUTAGE.toMillis());
         crowd.faultBegins();
