@@ -57,9 +57,8 @@ final class Picture {
   }
 
   private String headline(ClusterSnapshot now) {
-    long starting = now.count(State.STARTING);
-    if (now.leader().isEmpty() && !now.majorityRuns() && starting > 0) {
-      return palette.paint(Ink.YELLOW, waiting(now, starting));
+    if (now.leader().isEmpty() && !now.majorityRuns() && now.count(State.STARTING) > 0) {
+      return palette.paint(Ink.YELLOW, waiting(now));
     }
     String running = now.count(State.RUNNING) + " of " + now.nodes().size() + " nodes run";
     String leading =
@@ -79,7 +78,7 @@ final class Picture {
   }
 
   /** The seconds go on: that is a sign of life on a machine that has much to do. */
-  private static String waiting(ClusterSnapshot now, long starting) {
+  private static String waiting(ClusterSnapshot now) {
     long since =
         now.nodes().stream()
             .filter(node -> node.state() == State.STARTING)
@@ -90,7 +89,7 @@ final class Picture {
         Locale.ROOT,
         "starting, %d s: %d of %d nodes do not answer yet",
         TimeUnit.NANOSECONDS.toSeconds(since),
-        starting,
+        now.nodes().size() - now.count(State.RUNNING),
         now.nodes().size());
   }
 

@@ -182,6 +182,14 @@ class DisplayTest {
   }
 
   @Test
+  void whileOneNodeStartsTheDeadOnesCountToo() {
+    Looks looks = Looks.atRest(3).exits(1, 1, "").exits(2, 1, "").exits(3, 1, "").startsAnew(3);
+
+    assertThat(new Picture(new Palette(false)).rows(looks.take()).get(0))
+        .endsWith("3 of 3 nodes do not answer yet");
+  }
+
+  @Test
   void theTerminalIsGivenBackOnceAndTheLastEventsStayReadable() {
     TerminalScreen screen = screen();
     screen.tell(ClusterEvent.good("node 1 leads in term 1"));
