@@ -102,6 +102,8 @@ final class HandshakeQueue {
     private final Deque<Place> waiting = new ArrayDeque<>();
     private long crowdedTurns;
     private int pauses;
+
+    /** Whether a client has given up its wait since the last pause began. */
     private boolean hasLostClient;
 
     private Line(int kind) {
@@ -168,6 +170,7 @@ final class HandshakeQueue {
       freeTurns++;
       if (line.isOverloaded() && !isLeader.getAsBoolean()) {
         long nanos = PAUSE_IN_HANDSHAKES * (clock.getAsLong() - sinceNanos);
+        line.hasLostClient = false;
         line.pauses++;
         loop.schedule(() -> endPause(line), Math.min(nanos, LONGEST_PAUSE.toNanos()), NANOSECONDS);
       }

@@ -116,28 +116,48 @@ class HandshakeQueueTest {
   @Test
   void aFollowerMakesNoPauseWithoutACrowd() {
     isLeader = false;
-    Stream.of("a", "b").forEach(this::connect);
+    Stream.of("a", "b", "c").forEach(this::connect);
     giveUp();
+    answer(1);
+    unanswered.element().freezeTime();
     nowNanos += LONG_WAIT.toNanos() - 1;
 
     answer(1);
 
-    assertThat(started).containsExactly("a", "b");
+    assertThat(started).containsExactly("a", "b", "c");
   }
 
   @Test
   void aFollowerMakesNoPauseForABurstInWhichNobodyGivesUp() {
     isLeader = false;
-    connect("earlier");
-    giveUp();
+    Stream.of("a", "b", "c", "d").forEach(this::connect);
     answer(1);
-    Stream.of("a", "b", "c").forEach(this::connect);
-    all.forEach(EmbeddedChannel::freezeTime);
+    unanswered.element().freezeTime();
     nowNanos += LONG_WAIT.toNanos();
 
     answer(1);
 
-    assertThat(started).containsExactly("earlier", "a", "c");
+    assertThat(started).containsExactly("a", "b", "d");
+  }
+
+  @Test
+  void clientsThatGiveUpTogetherCostThePatientOnesOnePause() {
+    isLeader = false;
+    Stream.of("a", "b", "c", "d", "e").forEach(this::connect);
+    giveUp();
+    giveUp();
+    answer(1);
+    EmbeddedChannel running = unanswered.element();
+    all.forEach(EmbeddedChannel::freezeTime);
+    nowNanos += LONG_WAIT.toNanos();
+    answer(1);
+    assertThat(started).containsExactly("a", "b");
+
+    advance(running, HandshakeQueue.LONGEST_PAUSE.toMillis());
+    nowNanos += LONG_WAIT.toNanos();
+    answer(1);
+
+    assertThat(started).containsExactly("a", "b", "e", "d");
   }
 
   @ParameterizedTest
