@@ -1,6 +1,7 @@
 package org.acme;
 
 import io.election.api.Election;
+import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import io.election.api.WaitAtMost;
@@ -70,7 +71,7 @@ public class QuarkusShop {
 
   /** Waits longer than the guide's method, since the node grants no lock just after a reload. */
   @POST
-  @LeaderOnly(value = "stock", onFollower = LeaderOnly.OnFollower.THROW)
+  @Exclusive("stock")
   @WaitAtMost("1m")
   @Fenced
   @Transactional
