@@ -226,8 +226,14 @@ final class JakartaServer extends LoggedProcess {
     long before = count(replaced);
     deploy(archive);
     awaitLines(replaced, before + 1);
-    await(() -> !hasMarker(archive, ".isdeploying") && hasMarker(archive, ".deployed", ".failed"));
-    return isDeployed(archive);
+    // After a failure, WildFly removes .isdeploying before the earlier .deployed.
+    await(() -> hasNewMarker(archive, ".deployed") || hasNewMarker(archive, ".failed"));
+    return hasNewMarker(archive, ".deployed");
+  }
+
+  private boolean hasNewMarker(Path archive, String end) {
+    Path copy = deployed.resolveSibling(archive.getFileName());
+    return Path.of(copy + end).toFile().lastModified() >= copy.toFile().lastModified();
   }
 
   /** Removes the WAR, and waits until the server says so. */
