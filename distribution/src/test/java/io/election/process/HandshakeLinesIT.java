@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class HandshakeLinesIT {
 
-  private static final int PATIENCE_MILLIS = 120_000;
+  private static final int PATIENCE_MILLIS = (int) LoggedProcess.PATIENCE.toMillis();
 
   @TempDir private Path directory;
 
