@@ -42,9 +42,28 @@ class DevelopersDayIT {
     shop.close();
   }
 
-  /** The extension must have been compiled, although this module does not depend on it. */
   @Test
   void quarkus() throws IOException {
+    createQuarkusShop();
+    developOnQuarkus(settingsOfQuarkusGuide());
+  }
+
+  @Test
+  void quarkusWithLeaderOnlyOnDemand() throws IOException {
+    createQuarkusShop();
+    String file = "src/main/java/org/acme/QuarkusShop.java";
+    String source = Files.readString(folder.resolve(file));
+    String exclusive = "@Exclusive(\"stock\")";
+    assertThat(source).contains(exclusive);
+    shop.write(
+        file,
+        source.replace(
+            exclusive, "@LeaderOnly(value = \"stock\", onFollower = LeaderOnly.OnFollower.THROW)"));
+    developOnQuarkus("election.campaign=on-demand\n" + settingsOfQuarkusGuide());
+  }
+
+  /** The extension must have been compiled, although this module does not depend on it. */
+  private void createQuarkusShop() throws IOException {
     shop.create(
         "Quarkus",
         Files.readString(Path.of("src/test/fence/quarkus-pom.xml"))
@@ -56,7 +75,9 @@ class DevelopersDayIT {
         "io.quarkus:quarkus-rest",
         "io.quarkus:quarkus-scheduler",
         "io.quarkus:quarkus-jdbc-postgresql");
-    String settings = settingsOfQuarkusGuide();
+  }
+
+  private void developOnQuarkus(String settings) throws IOException {
     shop.write(SETTINGS, settings);
     String noAnalytics = "-Dquarkus.analytics.disabled=true";
 
