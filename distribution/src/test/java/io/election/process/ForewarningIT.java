@@ -56,7 +56,10 @@ class ForewarningIT {
   @Test
   void newMemberWithoutUsersIsReportedUntilItHasThem() {
     try (SecuredCluster cluster = founded(Way.SECRET_AND_PASSWORDS)) {
-      assertThat(cluster.order(1, "members init").errors()).contains("nothing to do");
+      // The command says this only if a node leads just then, and a new cluster may elect again.
+      cluster.await(
+          "a repeated init has nothing to do",
+          () -> cluster.order(1, "members init").errors().contains("nothing to do"));
       cluster.start(4, NodeJar.PATH, without("users.embedded", cluster.settings(4)));
       cluster.node(4).awaitOutput("started in");
 
