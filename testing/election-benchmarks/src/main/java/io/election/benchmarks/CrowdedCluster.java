@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Three nodes with default timings that share one core, and the faults of {@code recovery}. */
+/** Three nodes that share one core, and the faults of {@code recovery}. */
 final class CrowdedCluster implements AutoCloseable {
 
   private static final int CORE = 0;

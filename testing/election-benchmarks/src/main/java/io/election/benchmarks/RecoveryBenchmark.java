@@ -6,6 +6,7 @@ import io.election.fixtures.servers.EtcdServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
@@ -30,6 +31,8 @@ final class RecoveryBenchmark {
   private final String clientClasses;
   private final int compilers;
   private final int share;
+  private final Duration age;
+  private final int timeoutMillis;
   private final int runs;
   private final int trials;
   private final Duration limit;
@@ -53,6 +56,8 @@ final class RecoveryBenchmark {
     clientClasses = options.text("--client-class-path", "");
     compilers = Integer.parseInt(options.choices("--compilers", "1", "1,2").get(0));
     share = options.number("--share", 100);
+    age = Duration.ofSeconds(options.count("--age", 0));
+    timeoutMillis = options.count("--timeout-ms", 0);
     runs = options.count("--runs", 0);
     trials = options.number("--trials", 1);
     limit = Duration.ofSeconds(options.number("--seconds", 120));
@@ -105,15 +110,14 @@ final class RecoveryBenchmark {
 
   private void measure(Trial trial) throws Exception {
     boolean isBaseline = trial.contender().equals(BASELINE);
+    Instant aged = Instant.now().plus(age);
     try (CrowdedCluster cluster =
             new CrowdedCluster(
                 isBaseline ? Path.of(baselineJar) : Programs.JAR,
                 compilers,
                 share,
                 trial.key().equals("none") ? null : NodeCertificates.create(trial.key()),
-                List.of(
-                    "election.transport=" + trial.transport(),
-                    "election.security.native-tls=" + trial.contender().equals("native-tls")));
+                settings(trial));
         Crowd crowd =
             new Crowd(
                 isBaseline ? baselineJar : clientClasses,
@@ -124,6 +128,7 @@ final class RecoveryBenchmark {
       for (int run = 0; run < runs; run++) {
         cluster.addRun();
       }
+      Thread.sleep(Math.max(0, Duration.between(Instant.now(), aged).toMillis()));
       if (!crowd.awaitCalm()) {
         failures += isBaseline ? 0 : 1;
         Markdown.row("%s | | %s | | |", trial.cells(), TOO_MANY);
@@ -149,6 +154,17 @@ final class RecoveryBenchmark {
             probes.finish());
       }
     }
+  }
+
+  private List<String> settings(Trial trial) {
+    List<String> settings = new ArrayList<>();
+    settings.add("election.transport=" + trial.transport());
+    settings.add("election.security.native-tls=" + trial.contender().equals("native-tls"));
+    if (timeoutMillis > 0) {
+      settings.add("election.timeout.min=" + timeoutMillis + "ms");
+      settings.add("election.timeout.max=" + 2 * timeoutMillis + "ms");
+    }
+    return settings;
   }
 
   private void outageOfServer(int clients) throws Exception {
