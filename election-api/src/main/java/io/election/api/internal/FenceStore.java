@@ -2,6 +2,7 @@ package io.election.api.internal;
 
 import io.election.api.Fence;
 import io.election.api.lease.ApplicationResources;
+import io.election.api.lease.LeaseException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -75,6 +76,21 @@ public interface FenceStore {
   default Optional<Long> token(String name, @Nullable Connection transaction) throws SQLException {
     return Optional.empty();
   }
+
+  /**
+   * Reads the committed token of each row whose name begins with a prefix, for the sweep of keys.
+   * The names are those that {@link #raise} was given.
+   */
+  default Map<String, Long> tokensOfKeys(String prefix) throws LeaseException {
+    return Map.of();
+  }
+
+  /**
+   * Deletes each of these rows that still has its token, and skips those that are locked.
+   *
+   * @throws LeaseException a permanent one if a right is missing; its message says what to grant
+   */
+  default void delete(Map<String, Long> rows) throws LeaseException {}
 
   /** Ends the threads. A later call still works. */
   void close();

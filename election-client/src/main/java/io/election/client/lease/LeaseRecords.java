@@ -127,6 +127,21 @@ public interface LeaseRecords extends AutoCloseable {
   }
 
   /**
+   * Deletes each record that still has this version, and may skip one that is locked. Only locks
+   * for keys need it; their records stay if it fails. A record that is written again afterwards
+   * must not get a version that it has had before.
+   *
+   * @param free records without a holder; no name occurs twice
+   * @throws LeaseException if the call failed. It is {@linkplain LeaseException#isPermanent
+   *     permanent} if a right is missing, and its message then says what to grant
+   * @since 1.1.0
+   */
+  default void delete(List<Stored> free) throws LeaseException {
+    throw LeaseException.permanent(
+        getClass().getName() + " does not implement LeaseRecords.delete", null);
+  }
+
+  /**
    * Whether a process with many names may renew one further record in place of theirs (rule G15).
    * That needs {@link #touch}, calls that are not parallel, and a server that stores the instance
    * and the ttl in milliseconds exactly. Never blocks.

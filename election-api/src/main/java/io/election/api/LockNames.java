@@ -1,0 +1,39 @@
+package io.election.api;
+
+import io.election.api.internal.KeyedNames;
+
+/**
+ * Makes the name of the lock for one key, such as an account or an order. The calls of one key do
+ * not overlap, and different keys run at once. Unlike other names, it leaves no row and no Lease
+ * behind, so the keys need no bound.
+ *
+ * <pre>{@code
+ * elections.callExclusively(LockNames.of("account", accountId), () -> withdraw(accountId));
+ * }</pre>
+ *
+ * <p>Such a name is only ever a lock: elections, partitions and jobs refuse it. It begins with the
+ * reserved prefix {@code election-key/}, and is the same in every version. Its tokens need 64 bits.
+ *
+ * @since 1.1.0
+ */
+public final class LockNames {
+
+  private LockNames() {}
+
+  /**
+   * Returns the name for {@link Elections#runExclusively} and {@link Elections#callExclusively}.
+   *
+   * <p>A part is a {@code String}, a whole number, a {@code UUID}, an enum, a {@code LocalDate}, or
+   * a record with one such component. {@code 42}, {@code 42L} and {@code "42"} are one key. Text is
+   * compared exactly, and may have any length. A part that could not be the name of a lock is
+   * stored and logged only as its SHA-256.
+   *
+   * @param lock 1 to 64 ASCII letters, digits, dots, underscores and hyphens
+   * @param parts the key; at least one part
+   * @throws IllegalArgumentException if no lock can have that name, or if a part is null, empty, of
+   *     another type, or a text with a lone surrogate
+   */
+  public static String of(String lock, Object... parts) {
+    return KeyedNames.of(lock, parts);
+  }
+}
