@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>election.spring.boot.starter</module.name>
-    <slow.tests>SpringNeighboursTest,LeaderListenerTest,JobThreadsAtStopTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,OuterTransactionTest,LockedRowsTest,AdminTest,ReleasedShopTest,ReleasedWarehouseTest,ReleasedBankTest,ReleasedTicketsTest,ReleasedDepotTest,ReleasedLibraryTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringOnDemandTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
+    <slow.tests>SpringNeighboursTest,LeaderListenerTest,JobThreadsAtStopTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,OuterTransactionTest,LockedRowsTest,AdminTest,ReleasedShopTest,ReleasedWarehouseTest,ReleasedBankTest,ReleasedTicketsTest,ReleasedDepotTest,ReleasedLibraryTest,ReleasedBakeryTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringOnDemandTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
     <smoke.tests>SpringContractTest,ReleasedShopTest,ReleasedBankTest,ReleasedTicketsTest,MessageListenersTest</smoke.tests>
     <medium.tests>MessageListenersTest,ReleasedBankTest,ReleasedTicketsTest,SpringContractTest,UnusableDatabaseTest</medium.tests>
     <!-- The jar is compiled against the older line, and runs on both. -->
@@ -111,6 +111,24 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-jdbc</artifactId>
       <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <version>3.1.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>6.6.53.Final</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
