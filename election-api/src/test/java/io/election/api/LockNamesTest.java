@@ -54,11 +54,14 @@ class LockNamesTest {
   @Test
   void otherTextBecomesItsDigest() {
     assertThat(LockNames.of("user", "bob@example.org", 1))
-        .isEqualTo("election-key/user=~686b5e4cf4f963adf8f51468a48028ef8d15bd02fa335f821279a3d1678c9615,1");
+        .isEqualTo(
+            "election-key/user=~686b5e4cf4f963adf8f51468a48028ef8d15bd02fa335f821279a3d1678c9615,1");
     assertThat(LockNames.of("user", "Zoë"))
-        .isEqualTo("election-key/user=~c6a12698582fc1104ea24107a2d7268145ff06ef859707729d01fd060897f067");
+        .isEqualTo(
+            "election-key/user=~c6a12698582fc1104ea24107a2d7268145ff06ef859707729d01fd060897f067");
     assertThat(LockNames.of("user", "a".repeat(65)))
-        .isEqualTo("election-key/user=~635361c48bb9eab14198e76ea8ab7f1a41685d6ad62aa9146d301d4f17eb0ae0");
+        .isEqualTo(
+            "election-key/user=~635361c48bb9eab14198e76ea8ab7f1a41685d6ad62aa9146d301d4f17eb0ae0");
   }
 
   @Test
@@ -68,7 +71,8 @@ class LockNamesTest {
         .hasSize(240)
         .doesNotContain("~");
     assertThat(LockNames.of("user", part, part, part, "b".repeat(28)))
-        .isEqualTo("election-key/user=~~a553d9c35ae6059c9509cdae6526844e7af73fb7fa99e289609a51dd11781eb5");
+        .isEqualTo(
+            "election-key/user=~~a553d9c35ae6059c9509cdae6526844e7af73fb7fa99e289609a51dd11781eb5");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.election.api.Leadership;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.thread.CallScope;
 import java.sql.SQLException;
@@ -281,6 +282,12 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   public Fence raise(FenceStore store, @Nullable String row) throws SQLException {
     NameHold held = hold;
     return lease.raise(this, store, row, held == null ? null : held.lock.name);
+  }
+
+  /** Returns whether it holds the lock of a key. */
+  public boolean holdsKey() {
+    NameHold held = hold;
+    return held != null && KeyedNames.isKey(held.lock.name);
   }
 
   /** Returns how long its lease lasts; zero if that is unknown, and empty if it has none. */

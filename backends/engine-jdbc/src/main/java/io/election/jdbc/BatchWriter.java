@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.Stored;
@@ -150,16 +151,20 @@ final class BatchWriter {
       results.written().addAll(rows.write(writes));
       for (Stored skipped : unchanged(writes, results)) {
         String name = skipped.record().name();
+        // The row that has refused the insert of a key may be swept already.
+        boolean isLookalike = isInsert(skipped) && !KeyedNames.isKey(name);
         results
             .failed()
-            .put(
-                name,
-                isInsert(skipped) ? SqlFailures.lookalike(name) : SqlFailures.locked(name, null));
+            .put(name, isLookalike ? SqlFailures.lookalike(name) : SqlFailures.locked(name, null));
       }
     } catch (SQLException failure) {
       List<Stored> rest = unchanged(writes, results);
       if (writes.size() == 1 && rest.size() == 1) {
         String name = rest.get(0).record().name();
+        if (KeyedNames.isKey(name) && SqlFailures.isOfRace(failure)) {
+          results.failed().put(name, SqlFailures.locked(name, failure));
+          return;
+        }
         LeaseException cause = SqlFailures.ofRow(name, failure);
         results.failed().put(name, cause);
         suspect(name, cause);

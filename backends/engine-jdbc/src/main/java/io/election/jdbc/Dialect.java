@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -186,11 +187,15 @@ abstract class Dialect {
   /** Reads the rows whose names begin with exactly this prefix. */
   final Map<String, Stored> list(DatabaseCall call, String table, String prefix)
       throws SQLException {
-    return query(
-        call,
-        "SELECT " + COLUMNS + " FROM " + table + " WHERE name LIKE ? ESCAPE '!'",
-        List.of(prefix.replaceAll("[!%_]", "!$0") + "%"),
-        query -> records(query, name -> name.startsWith(prefix)));
+    String all = "SELECT " + COLUMNS + " FROM " + table;
+    return list(call, all, prefix, query -> records(query, name -> name.startsWith(prefix)));
+  }
+
+  /** Runs a query of a whole table for a prefix. The reader may get other rows too. */
+  final <T> T list(DatabaseCall call, String all, String prefix, Step<PreparedStatement, T> reader)
+      throws SQLException {
+    String pattern = prefix.replaceAll("[!%_]", "!$0") + "%";
+    return query(call, all + " WHERE name LIKE ? ESCAPE '!'", List.of(pattern), reader);
   }
 
   /** Adds the condition for these names to a query, and runs it. */
@@ -290,6 +295,14 @@ abstract class Dialect {
   /** Inserts rows durably, and counts them. It fails or skips a row that exists or is locked. */
   abstract int insertRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException;
 
+  /**
+   * Deletes each named row whose column still has its value, and skips locked rows. It need not be
+   * durable.
+   */
+  abstract int delete(
+      DatabaseCall call, Table table, String column, List<String> names, List<Long> values)
+      throws SQLException;
+
   /** The value that a column holds for an empty text. */
   String emptyText() {
     return "";
@@ -322,9 +335,13 @@ abstract class Dialect {
 
   /**
    * F3: a late write for a deleted row must not match the beat of its successor. The token 1 shows
-   * that there is no floor, so no row was deleted.
+   * that there is no floor, so no row was deleted. A key's row is deleted all the time, also
+   * between the read of the floor and the insert.
    */
   private static long firstBeat(LeaseRecord record) {
+    if (KeyedNames.isKey(record.name())) {
+      return ThreadLocalRandom.current().nextLong(1, 1L << 62);
+    }
     return record.token() == 1 ? 1 : ThreadLocalRandom.current().nextLong(1, 1 << 30);
   }
 

@@ -5,6 +5,7 @@ import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.Digests;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
@@ -89,7 +90,10 @@ final class FenceTable implements FenceStore {
   public Fence raise(String name, long token, BooleanSupplier mayWait) throws SQLException {
     try {
       RowFence fence = new RowFence(this, setup.table(), fitted(name), token);
-      if (!Objects.equals(raised.get(fence.name()), token)) {
+      if (KeyedNames.isKey(name)) {
+        // Its hold remembers the fence, and keys have no bound.
+        awaitRaised(fence, mayWait);
+      } else if (!Objects.equals(raised.get(fence.name()), token)) {
         awaitRaised(fence, mayWait);
         if (raised.size() >= MOST_REMEMBERED) {
           raised.clear();
@@ -139,6 +143,27 @@ final class FenceTable implements FenceStore {
     } catch (LeaseException failure) {
       throw notRead(failure);
     }
+  }
+
+  @Override
+  public Map<String, Long> tokensOfKeys(String prefix) throws LeaseException {
+    Table table = setup.table();
+    String all = "SELECT name, token FROM " + table.sql();
+    Map<String, Long> rows =
+        call(table, call -> table.dialect().list(call, all, prefix, FenceTable::tokens));
+    // X5: the holders of the separate rows are in another engine.
+    rows.keySet()
+        .removeIf(
+            name ->
+                !name.startsWith(prefix)
+                    || name.endsWith(TEST_SUFFIX)
+                    || name.endsWith(DEV_SUFFIX));
+    return rows;
+  }
+
+  @Override
+  public void delete(Map<String, Long> rows) throws LeaseException {
+    RowSweep.delete(threads, setup, "token", rows);
   }
 
   private static Map<String, Long> tokens(PreparedStatement query) throws SQLException {

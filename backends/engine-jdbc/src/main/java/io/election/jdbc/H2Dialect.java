@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** H2, embedded or as a server, in any of its compatibility modes. */
@@ -225,6 +226,24 @@ final class H2Dialect extends CountingDialect {
   @Override
   int insertRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException {
     return insertWithShortWait(call, table, rows.insertInto(table.sql()), rows.inserted());
+  }
+
+  @Override
+  int delete(DatabaseCall call, Table table, String column, List<String> names, List<Long> values)
+      throws SQLException {
+    Set<String> unlocked = Set.copyOf(unlockedNames(call, table.sql(), names));
+    int[] rows =
+        IntStream.range(0, names.size()).filter(row -> unlocked.contains(names.get(row))).toArray();
+    return call.update(
+        "MERGE INTO "
+            + table.sql()
+            + " t USING UNNEST(CAST(? AS VARCHAR ARRAY), CAST(? AS BIGINT ARRAY)) w(name, expected)"
+            + " ON t.name = w.name AND t."
+            + column
+            + " = w.expected WHEN MATCHED THEN DELETE",
+        List.<Object[]>of(
+            IntStream.of(rows).mapToObj(names::get).toArray(String[]::new),
+            IntStream.of(rows).mapToObj(values::get).toArray(Long[]::new)));
   }
 
   private int insertWithShortWait(DatabaseCall call, Table table, String sql, List<?> parameters)

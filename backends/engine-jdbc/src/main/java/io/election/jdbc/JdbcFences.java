@@ -4,6 +4,7 @@ import io.election.api.Fence;
 import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.KeyedNames;
 import java.sql.SQLException;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -49,12 +50,16 @@ public final class JdbcFences implements AutoCloseable {
    * the old fence has ended.
    *
    * @param name of the election or partition that gave the token, such as {@code orders/17}
+   * @throws IllegalArgumentException if it is the name of a key; use {@link #raise(LeaderCall)}
    * @throws NotLeaderException if a successor has raised a higher token
    * @throws SQLException also if the thread is interrupted
    */
   public Fence raise(String name, long token) throws SQLException {
     if (name.isBlank()) {
       throw new IllegalArgumentException("the name of a fence must not be blank");
+    } else if (KeyedNames.isKey(name)) {
+      throw new IllegalArgumentException(
+          "the fence of a key needs the lease of its call; use raise(LeaderCall) with LeaderCall.current()");
     }
     return table.raise(name, token, () -> true);
   }

@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.api.internal.IsolationListener;
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
@@ -143,9 +144,21 @@ public final class LeaseTable implements LeaseRecords {
         && results.failed().values().stream().anyMatch(SqlFailures::isLock)) {
       // Replicas that race lock a row for a moment, which is no trouble. No other name waits here.
       LockSupport.parkNanos(COMMIT_NANOS);
-      return writer.writeAll(writes);
+      results = writer.writeAll(writes);
     }
+    // Replicas and sweeps race for the rows of keys all the time, so a lock means a lost race.
+    results
+        .failed()
+        .entrySet()
+        .removeIf(row -> KeyedNames.isKey(row.getKey()) && SqlFailures.isLock(row.getValue()));
     return results;
+  }
+
+  @Override
+  public void delete(List<Stored> free) throws LeaseException {
+    Map<String, Long> beats = new HashMap<>();
+    free.forEach(row -> beats.put(row.record().name(), Long.valueOf(row.version())));
+    RowSweep.delete(threads, setup, "beat", beats);
   }
 
   @Override

@@ -143,11 +143,16 @@ final class MySqlDialect extends CountingDialect {
         + " t FORCE INDEX (PRIMARY) ON t.name = w.name";
   }
 
-  /** {@code sql_safe_updates} refuses a join with values, although it uses the key. */
   private int updateJoined(DatabaseCall call, String rest, List<?> parameters) throws SQLException {
+    return writeJoined(call, "UPDATE ", rest, parameters);
+  }
+
+  /** {@code sql_safe_updates} refuses a join with values, although it uses the key. */
+  private int writeJoined(DatabaseCall call, String verb, String rest, List<?> parameters)
+      throws SQLException {
     if (!hasSafeUpdates) {
       try {
-        return call.update("UPDATE " + rest, parameters);
+        return call.update(verb + rest, parameters);
       } catch (SQLException failure) {
         if (failure.getErrorCode() != UNSAFE_UPDATE) {
           throw failure;
@@ -157,8 +162,8 @@ final class MySqlDialect extends CountingDialect {
     }
     String start =
         product.equals("MariaDB")
-            ? "SET STATEMENT sql_safe_updates = 0 FOR UPDATE "
-            : "UPDATE /*+ SET_VAR(sql_safe_updates = 0) */ ";
+            ? "SET STATEMENT sql_safe_updates = 0 FOR " + verb
+            : verb + "/*+ SET_VAR(sql_safe_updates = 0) */ ";
     return call.update(start + rest, parameters);
   }
 
@@ -260,6 +265,28 @@ final class MySqlDialect extends CountingDialect {
             + " FOR UPDATE NOWAIT",
         names);
     return call.update(rows.insertInto(table.sql()), rows.inserted());
+  }
+
+  /**
+   * Skips a locked row as {@link #updateIf} does, and scans no range. It waits for no lock, so it
+   * cannot deadlock. The target has no alias, because that would need a current database.
+   */
+  @Override
+  int delete(DatabaseCall call, Table table, String column, List<String> names, List<Long> values)
+      throws SQLException {
+    String rest =
+        "%1$s FROM (SELECT t.name FROM (SELECT name, %2$s FROM %1$s WHERE FALSE%3$s) w"
+            + " STRAIGHT_JOIN %1$s t FORCE INDEX (PRIMARY) ON t.name = w.name AND t.%2$s = w.%2$s"
+            + " LIMIT %4$s FOR UPDATE SKIP LOCKED) s"
+            + " STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON %1$s.name = s.name";
+    List<Object> parameters = new ArrayList<>();
+    for (int row = 0; row < names.size(); row++) {
+      parameters.add(names.get(row));
+      parameters.add(values.get(row));
+    }
+    String rows = " UNION ALL SELECT ?, ?".repeat(names.size());
+    return writeJoined(
+        call, "DELETE ", rest.formatted(table.sql(), column, rows, names.size()), parameters);
   }
 
   @Override

@@ -206,6 +206,22 @@ final class PostgreSqlDialect extends Dialect {
     return written(call, rows.insertInto(table.sql()) + UNLESS_PRESENT, rows.inserted()).size();
   }
 
+  @Override
+  int delete(DatabaseCall call, Table table, String column, List<String> names, List<Long> values)
+      throws SQLException {
+    String unlocked =
+        "SELECT t.name FROM unnest(?::text[], ?::int8[]) AS w(name, expected) JOIN "
+            + table.sql()
+            + " t ON t.name = w.name AND t."
+            + column
+            + " = w.expected FOR UPDATE OF t SKIP LOCKED";
+    return call.update(
+        "DELETE FROM " + table.sql() + " WHERE name = ANY (ARRAY(" + unlocked + "))",
+        List.of(
+            call.connection().createArrayOf("text", names.toArray(String[]::new)),
+            call.connection().createArrayOf("int8", values.toArray(Long[]::new))));
+  }
+
   private Set<String> write(DatabaseCall call, String sql, List<Stored> writes)
       throws SQLException {
     List<Object> parameters = new ArrayList<>();

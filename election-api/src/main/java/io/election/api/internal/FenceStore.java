@@ -18,6 +18,12 @@ public interface FenceStore {
   /** Refuses a call that has neither a job record nor a name on demand. */
   String NO_ROW = "this call has no job record; pass the name of its election and its token";
 
+  /** Ends the name of a test's separate row (rule X5). */
+  String TEST_SUFFIX = " (test)";
+
+  /** Ends the name of a separate row of dev mode. */
+  String DEV_SUFFIX = " (dev)";
+
   /** A service of {@code engine-jdbc}. */
   interface Provider {
 
@@ -79,7 +85,7 @@ public interface FenceStore {
 
   /**
    * Reads the committed token of each row whose name begins with a prefix, for the sweep of keys.
-   * The names are those that {@link #raise} was given.
+   * The names are those that {@link #raise} was given. Separate rows are left out.
    */
   default Map<String, Long> tokensOfKeys(String prefix) throws LeaseException {
     return Map.of();

@@ -99,7 +99,8 @@ public final class KeyedNames {
       String text = text(lock, part);
       key.add(READABLE.matcher(text).matches() ? text : "~" + digest(text));
     }
-    return prefix + (prefix.length() + key.length() > LONGEST ? "~~" + digest(key.toString()) : key);
+    return prefix
+        + (prefix.length() + key.length() > LONGEST ? "~~" + digest(key.toString()) : key);
   }
 
   private static String text(String lock, @Nullable Object part) {

@@ -2,6 +2,7 @@ package io.election.framework.fence;
 
 import io.election.api.Fence;
 import io.election.api.internal.FenceStore;
+import io.election.api.lease.LeaseException;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.Map;
@@ -80,6 +81,16 @@ final class FencesOfTests implements FenceStore {
       remember(name, shifted);
     }
     table.exclude(name, shifted);
+  }
+
+  @Override
+  public Map<String, Long> tokensOfKeys(String prefix) throws LeaseException {
+    return table.tokensOfKeys(prefix);
+  }
+
+  @Override
+  public void delete(Map<String, Long> rows) throws LeaseException {
+    table.delete(rows);
   }
 
   /** Returns whether a row had this token at a start, or got it from a test's fenced method. */

@@ -37,6 +37,10 @@ final class RefusedHolders {
 
   /** Raises the rows of a call, and watches their refusals. */
   Fence raise(FenceStore store, String election, GuardedCall call) throws SQLException {
+    if (call.holdsKey()) {
+      // Each key has a row and tokens of its own, and keys have no bound.
+      return call.raise(store, election);
+    }
     String row = call.job().map(FenceStore::rowOfJob).orElse(election);
     try {
       return new Watched(call.raise(store, election), row, call);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the tokens of a private engine out of the shared rows, where they would refuse production's
- * lower tokens (rule X5). Dev mode and tests run side by side, so each has its own rows.
+ * lower tokens (rule X5). Dev mode and tests run side by side, so each has its own rows. It shows a
+ * sweep no rows, because the private engine does not know the holders of others.
  */
 final class SeparateFences implements FenceStore {
 
@@ -23,7 +24,7 @@ final class SeparateFences implements FenceStore {
 
   SeparateFences(FenceStore table, FenceRows kind) {
     rows = new FencesOfTests(table, () -> true);
-    suffix = kind == FenceRows.TEST ? " (test)" : " (dev)";
+    suffix = kind == FenceRows.TEST ? TEST_SUFFIX : DEV_SUFFIX;
     successors = kind == FenceRows.TEST ? new SimulatedSuccessors(table) : null;
     QueuedLogger.create()
         .log(
