@@ -1,4 +1,4 @@
-# Replaces the Role of rbac.yaml with one that is limited to named Leases.
+# Replaces the Role of rbac.yaml with one that is limited to named Leases. It allows no locks for keys.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -6,7 +6,7 @@ metadata:
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    # Only partitions need list. It also saves requests with more than 8 jobs.
+    # Only partitions and keys need list. It also saves requests with more than 8 jobs.
     verbs: [get, list, create, update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -23,6 +23,9 @@ import java.util.regex.Pattern;
  */
 record ApiReply(int status, String retryAfter, String body, String route) {
 
+  private static final String USUAL_RIGHTS =
+      "the service account needs get, create and update on leases";
+
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int LONGEST_MESSAGE = 500;
 
@@ -80,15 +83,20 @@ record ApiReply(int status, String retryAfter, String body, String route) {
 
   /** One line that says why the request failed, with the server's own message. */
   String refusal(String namespace) {
-    return describe(namespace, "Lease objects");
+    return describe(namespace, "Lease objects", USUAL_RIGHTS);
+  }
+
+  /** The same with another remedy for a missing right. */
+  String refusalWith(String namespace, String remedy) {
+    return describe(namespace, "Lease objects", remedy);
   }
 
   /** The same for a request about one Lease, whose name a Role or a policy may have to allow. */
   String refusal(String namespace, String object) {
-    return describe(namespace, "the Lease " + object);
+    return describe(namespace, "the Lease " + object, USUAL_RIGHTS);
   }
 
-  private String describe(String namespace, String subject) {
+  private String describe(String namespace, String subject, String remedy) {
     String message = message();
     String quoted = message.isEmpty() ? "" : ": " + message;
     if (!route.isEmpty() && json().isEmpty()) {
@@ -111,16 +119,18 @@ record ApiReply(int status, String retryAfter, String body, String route) {
     if (status >= HTTP_INTERNAL_ERROR) {
       return "Kubernetes fails with status " + status + quoted;
     }
-    // Quotas and admission answer with 403, too.
-    boolean lacksPermission =
-        status == HTTP_FORBIDDEN
-            && (message.isEmpty() || message.contains(" resource \"leases\" in API group "));
     return "Kubernetes refuses to read or write "
         + subject
         + ", with status "
         + status
         + quoted
-        + (lacksPermission ? "; the service account needs get, create and update on leases" : "");
+        + (lacksPermission() ? "; " + remedy : "");
+  }
+
+  /** Quotas and admission answer with 403, too. */
+  boolean lacksPermission() {
+    return status == HTTP_FORBIDDEN
+        && (message().isEmpty() || message().contains(" resource \"leases\" in API group "));
   }
 
   /** Without the name of the Lease, so that a failure of the whole server is logged once. */

@@ -5,6 +5,7 @@ import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,12 @@ public final class LeaseObjects implements LeaseRecords {
 
   /** A name beyond these costs a further read for each write. */
   static final int MOST_CACHED = 4096;
+
+  private static final String TO_SWEEP =
+      "locks for keys also need list and delete on leases, which rbac-keys.yaml grants";
+
+  private static final String TO_LOCK_KEYS =
+      "locks for keys need get, create and update on all leases, so a Role with resourceNames, as in rbac-named.yaml, allows none";
 
   private final LeaseRequests requests;
   private final JobObjects jobs;
@@ -93,7 +101,9 @@ public final class LeaseObjects implements LeaseRecords {
     List<ObjectNode> leases = new ArrayList<>();
     Optional<String> refusal = requests.listAll(LeaseFormat.selector(prefix), leases::add);
     if (refusal.isPresent()) {
-      throw new LeaseException(refusal.get() + "; partitions also need list", null);
+      throw prefix.startsWith(KeyedNames.PREFIX)
+          ? LeaseException.permanent(refusal.get() + "; " + TO_SWEEP, null)
+          : new LeaseException(refusal.get() + "; partitions also need list", null);
     }
     for (JsonNode lease : leases) {
       String name = LeaseFormat.election(lease).orElse("");
@@ -101,7 +111,34 @@ public final class LeaseObjects implements LeaseRecords {
         found.put(name, new Stored(LeaseFormat.record(name, lease), LeaseFormat.version(lease)));
       }
     }
+    if (prefix.startsWith(KeyedNames.PREFIX)) {
+      // Any replica may have swept them.
+      Predicate<String> isGone = name -> name.startsWith(prefix) && !found.containsKey(name);
+      lastRead.keySet().removeIf(isGone);
+      lastWritten.keySet().removeIf(isGone);
+    }
     return found;
+  }
+
+  @Override
+  public void delete(List<Stored> free) throws LeaseException {
+    for (int from = 0; from < free.size(); from += LeaseRequests.MOST_DELETES) {
+      Map<String, String> versions = new HashMap<>();
+      for (Stored each :
+          free.subList(from, Math.min(free.size(), from + LeaseRequests.MOST_DELETES))) {
+        versions.put(LeaseFormat.objectName(each.record().name()), each.version());
+      }
+      for (ApiReply reply : requests.deleteAll(versions)) {
+        if (!reply.isSuccess()
+            && reply.status() != HTTP_CONFLICT
+            && reply.status() != HTTP_NOT_FOUND) {
+          String refusal = reply.refusalWith(requests.namespace(), TO_SWEEP);
+          throw reply.lacksPermission()
+              ? LeaseException.permanent(refusal, null)
+              : new LeaseException(refusal, null);
+        }
+      }
+    }
   }
 
   /** Without a version in the question, Kubernetes answers with the latest that there is. */
@@ -176,6 +213,10 @@ public final class LeaseObjects implements LeaseRecords {
   }
 
   private Snapshot snapshot(String name, ApiReply reply) throws LeaseException {
+    if (!reply.isSuccess() && KeyedNames.isKey(name)) {
+      // The message is the same for all keys, so it is logged once.
+      throw new LeaseException(reply.refusalWith(requests.namespace(), TO_LOCK_KEYS), null);
+    }
     ObjectNode lease = reply.lease(requests.namespace(), LeaseFormat.objectName(name));
     String version = LeaseFormat.version(lease);
     return new Snapshot(new Stored(LeaseFormat.record(name, lease), version), reply);

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.internal.ConnectionFault;
 import io.election.api.lease.LeaseException;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +62,8 @@ final class LeaseRequests implements AutoCloseable {
 
   static final int MOST_READS = PARALLEL_CALLS;
 
+  static final int MOST_DELETES = PARALLEL_CALLS / 2;
+
   /** The API server accepts no larger object. */
   private static final int MOST_BYTES = 3 << 20;
 
@@ -79,7 +83,9 @@ final class LeaseRequests implements AutoCloseable {
   private final Duration ttl;
   private final LongSupplier clock;
 
-  // Each request under way has a connection. Reads are counted apart, and so delay no renewal.
+  // Each request under way has a connection. Reads and deletes are counted apart, and so delay no
+  // renewal.
+  private final Semaphore deletes = new Semaphore(MOST_DELETES, true);
   private final Semaphore reads = new Semaphore(MOST_READS, true);
   private final Semaphore writes = new Semaphore(MOST_WRITES, true);
 
@@ -214,6 +220,18 @@ final class LeaseRequests implements AutoCloseable {
     return send(request("/" + object).put(JSON, lease), writes);
   }
 
+  /** Deletes each object that still has its version. Sends the requests together. */
+  List<ApiReply> deleteAll(Map<String, String> versions) throws LeaseException {
+    List<HttpRequest.Builder> all = new ArrayList<>();
+    versions.forEach(
+        (object, version) -> {
+          ObjectNode options = JsonNodeFactory.instance.objectNode();
+          options.putObject("preconditions").put("resourceVersion", version);
+          all.add(request("/" + object).delete(JSON, options.toString()));
+        });
+    return sendAll(all, deletes);
+  }
+
   private HttpRequest.Builder request(String path) {
     return http.newHttpRequestBuilder()
         .uri(leases + path)
@@ -263,7 +281,8 @@ final class LeaseRequests implements AutoCloseable {
           .ended(sentNanos, clock.getAsLong())
           .ifPresent(warning -> QueuedLogger.create().log(Level.WARNING, warning));
       Duration time = reply == null ? Duration.ZERO : reply.pause(Instant.now());
-      if (reply != null && time.compareTo(Duration.ZERO) > 0) {
+      // A refused delete ends its sweep, and must not stop the renewals.
+      if (reply != null && time.compareTo(Duration.ZERO) > 0 && !permits.equals(deletes)) {
         pause.accumulateAndGet(
             new Pause(clock.getAsLong() + time.toNanos(), reply.refusal(namespace)),
             Pause::orLonger);

@@ -81,6 +81,9 @@ final class ApiServer implements LeaseServer {
   /** Runs before that, for the first request of a connection. */
   volatile Runnable onConnection = () -> {};
 
+  /** Runs before a delete, and may delay it. */
+  volatile Runnable onDelete = () -> {};
+
   /** Changes a Lease before it is stored. */
   volatile Consumer<ObjectNode> admission = lease -> {};
 
@@ -120,6 +123,9 @@ final class ApiServer implements LeaseServer {
       answer = failure(refusal);
     } else if (method.equals("GET") && name.isEmpty()) {
       answer = forbidsLists ? failure(403) : list(exchange.getRequestURI().getQuery());
+    } else if (method.equals("DELETE")) {
+      onDelete.run();
+      answer = delete(name, sent.at("/preconditions/resourceVersion").asText());
     } else {
       answer = method.equals("GET") ? get(name) : write(method, (ObjectNode) sent);
     }
@@ -220,6 +226,15 @@ final class ApiServer implements LeaseServer {
 
   synchronized void delete(String name) {
     leases.remove(name);
+  }
+
+  private synchronized Answer delete(String name, String version) {
+    if (!leases.containsKey(name)) {
+      return failure(404);
+    }
+    return version.isEmpty() || version.equals(LeaseFormat.version(leases.get(name)))
+        ? new Answer(200, leases.remove(name))
+        : failure(409);
   }
 
   Config access() {
