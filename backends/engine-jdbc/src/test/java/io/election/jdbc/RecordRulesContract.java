@@ -214,7 +214,7 @@ abstract class RecordRulesContract extends DatabaseTestBase {
         url,
         "INSERT INTO election_lease (name, token, ttl_millis, beat, wanted) VALUES ('election-token-floor', 0, 0, 1, '')",
         "UPDATE election_lease SET token = GREATEST(token, 1), beat = beat + 1 WHERE name = 'election-token-floor'",
-        "DELETE FROM election_lease WHERE instance IS NULL AND token <= 1 AND name <> 'election-token-floor'");
+        "DELETE FROM election_lease WHERE instance IS NULL AND token <= 1 AND name <> 'election-token-floor' AND name NOT LIKE 'election-key%'");
 
     assertThat(column(url, "SELECT name FROM election_lease"))
         .containsExactlyInAnyOrder("held", "election-token-floor");
