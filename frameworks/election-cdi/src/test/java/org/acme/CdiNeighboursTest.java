@@ -10,7 +10,9 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Body;
+import io.election.layers.calls.Callers;
 import io.election.layers.calls.NeighbourTable;
+import io.election.layers.calls.ThreadTransactions;
 import io.smallrye.config.inject.ConfigExtension;
 import io.smallrye.faulttolerance.FaultToleranceExtension;
 import io.smallrye.faulttolerance.api.AsynchronousNonBlocking;
@@ -33,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import javax.naming.Context;
 import org.eclipse.microprofile.faulttolerance.Asynchronous;
 import org.eclipse.microprofile.faulttolerance.Bulkhead;
 import org.eclipse.microprofile.faulttolerance.CircuitBreaker;
@@ -45,8 +48,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The table of a lock's neighbours in CDI, with the Fault Tolerance of WildFly. Weld SE has no
- * transactions, EJBs or endpoints; {@link CdiCombinationsTest} and the tests on servers have those.
+ * The table of a lock's neighbours in CDI, with the Fault Tolerance of WildFly. Weld SE has no EJBs
+ * or endpoints, and only a stand-in for transactions; {@link CdiCombinationsTest} and the tests on
+ * servers have those.
  */
 class CdiNeighboursTest {
 
@@ -60,15 +64,15 @@ class CdiNeighboursTest {
         .excludes("@Retry", body -> bean(Shop.class).retried(body))
         .excludes("@Timeout", TimeoutException.class, body -> bean(Shop.class).timed(body))
         .excludes("@Fallback", body -> bean(Shop.class).withFallback(body))
-        .excludes("@Bulkhead and @CircuitBreaker", body -> bean(Shop.class).limited(body))
+        .blocks("@Bulkhead and @CircuitBreaker", "limited", body -> bean(Shop.class).limited(body))
         .warns("@Asynchronous, Future", "$Shop.future()", remedy)
         .warns("@Asynchronous, @Timeout", "$Shop.slowStage()", remedy)
         .warns("@AsynchronousNonBlocking, @Timeout", "$Shop.nonBlocking()", remedy)
         .warns("@Asynchronous on the class", "$AsynchronousShop.future()", remedy)
-        .excludes("a stage", body -> await(bean(Shop.class).stage(body)))
+        .returnsLater("a stage", "stage", body -> bean(Shop.class).stage(body))
         .refuses("a publisher", "$Feed.prices()", "return a CompletionStage", Feed.class)
         .excludes("@ActivateRequestContext", body -> bean(Shop.class).inRequest(body))
-        .excludes("@Observes", body -> container.getBeanManager().getEvent().fire(body))
+        .blocks("@Observes", "observer", body -> container.getBeanManager().getEvent().fire(body))
         .excludes(
             "@ObservesAsync", body -> await(container.getBeanManager().getEvent().fireAsync(body)))
         .excludes("a decorator", body -> bean(Till.class).ring(body))
@@ -287,6 +291,7 @@ class CdiNeighboursTest {
 
   @Test
   void bodiesNeverOverlapOrOneWarningSaysSo() throws Exception {
+    System.setProperty(Context.INITIAL_CONTEXT_FACTORY, EjbServer.class.getName());
     try (LogLines log = LogLines.open()) {
       container =
           deployments.start(
@@ -311,7 +316,7 @@ class CdiNeighboursTest {
       assertThat(bean(Elections.class).election("reports").awaitLeadership(Duration.ofMinutes(1)))
           .isPresent();
 
-      table().assertBodiesNeverOverlap();
+      table().assertBodiesNeverOverlap(new Callers(bean(Elections.class), ThreadTransactions::run));
       for (int call = 0; call < 2; call++) {
         await(bean(Shop.class).future());
         await(bean(Shop.class).slowStage());
@@ -321,6 +326,8 @@ class CdiNeighboursTest {
       }
 
       table().assertWarnings(log.told().stream().filter(line -> line.startsWith("WARN")).toList());
+    } finally {
+      System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.Election;
+import io.election.api.Elections;
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
@@ -13,7 +14,9 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import io.election.layers.calls.Body;
+import io.election.layers.calls.Callers;
 import io.election.layers.calls.NeighbourTable;
+import io.election.layers.calls.Race;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.lang.annotation.Retention;
@@ -108,7 +111,16 @@ class SpringNeighboursTest {
 
     @Bean
     Executor taskExecutor() {
-      return new SimpleAsyncTaskExecutor();
+      Executor threads = new SimpleAsyncTaskExecutor();
+      return task -> {
+        Race race = Callers.raceOfThisThread().orElseGet(() -> new Race(Race.Order.UNFORCED));
+        threads.execute(
+            () -> {
+              race.holdBody();
+              task.run();
+            });
+        race.holdCall();
+      };
     }
 
     @Bean
@@ -232,6 +244,11 @@ class SpringNeighboursTest {
     @Exclusive("flux")
     public Flux<Void> flux(Body body) {
       return Flux.just(1).concatMap(item -> Mono.fromFuture(body::start));
+    }
+
+    @Exclusive("begun")
+    public Flux<Void> begun(Body body) {
+      return Mono.fromFuture(body.start()).flux();
     }
 
     @Exclusive("listener")
@@ -466,32 +483,35 @@ class SpringNeighboursTest {
         new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
     NeighbourTable table =
         new NeighbourTable()
-            .excludes("the commit of @Transactional", shop::beforeCommit)
+            .blocks("the commit of @Transactional", "transaction", shop::beforeCommit)
             .excludes(
                 "the commit of the caller's transaction",
                 body -> outer.executeWithoutResult(status -> shop.beforeOuterCommit(body)))
-            .excludes(
-                "REQUIRES_NEW",
-                body -> outer.executeWithoutResult(status -> shop.inNewTransaction(body)))
-            .excludes("@Cacheable", shop::cached)
+            .blocks("REQUIRES_NEW", "new-transaction", shop::inNewTransaction)
+            .blocks("@Cacheable", "cacheable", shop::cached)
             .excludes("@CacheEvict", shop::evicting)
-            .excludes("@Async", shop::async)
-            .excludes("@Async with a Future", body -> await(shop.asyncFuture(body)))
+            .follows("@Async", "async", shop::async)
+            .races("@Async with a Future", "async-future", shop::asyncFuture)
             .excludes(
                 "@Async and the caller's timeout",
                 TimeoutException.class,
                 body -> shop.asyncAndSlow(body).get(50, MILLISECONDS))
-            .excludes("a CompletableFuture", body -> await(shop.future(body)))
+            .returnsLater("a CompletableFuture", "future", shop::future)
             .excludes(
                 "a CompletableFuture and the caller's timeout",
                 TimeoutException.class,
                 body -> await(shop.slowFuture(body).orTimeout(50, MILLISECONDS)))
-            .excludes("a Mono", body -> shop.mono(body).block())
+            .returnsLater("a Mono", "mono", body -> shop.mono(body).toFuture())
             .excludes(
                 "a Mono and the caller's retry", body -> shop.failingMono(body).retry(1).block())
             .excludes("a Flux", body -> shop.flux(body).blockLast())
-            .excludes("@EventListener", body -> context.publishEvent(new Ordered(body)))
-            .excludes("@Async @EventListener", body -> context.publishEvent(new Shipped(body)))
+            .returnsLater(
+                "a Flux that has begun", "begun", body -> shop.begun(body).then().toFuture())
+            .blocks("@EventListener", "listener", body -> context.publishEvent(new Ordered(body)))
+            .follows(
+                "@Async @EventListener",
+                "async-listener",
+                body -> context.publishEvent(new Shipped(body)))
             .excludes(
                 "@TransactionalEventListener",
                 body ->
@@ -516,7 +536,7 @@ class SpringNeighboursTest {
             .warns("a wrapped Flux", "Endpoints.wrappedFlux()", INSIDE)
             .warns("a wrapped Stream", "Endpoints.wrappedStream()", INSIDE);
 
-    table.assertBodiesNeverOverlap();
+    table.assertBodiesNeverOverlap(callers(context));
     Endpoints endpoints = context.getBean(Endpoints.class);
     assertThat(context.getBean(Election.class).awaitLeadership(Contexts.PATIENCE)).isPresent();
     for (int round = 0; round < 2; round++) {
@@ -554,6 +574,14 @@ class SpringNeighboursTest {
         .refuses("a Stream", "StreamResult.sell()", INSIDE, StreamResult.class)
         .refuses("a message listener", "Listener.onMessage()", "@WaitAtMost", QueueListener.class)
         .assertRefusals(beans -> refusal(() -> start(beans.toArray(Class<?>[]::new))));
+  }
+
+  static Callers callers(ApplicationContext context) {
+    TransactionTemplate transaction =
+        new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+    return new Callers(
+        context.getBean(Elections.class),
+        work -> transaction.executeWithoutResult(status -> work.run()));
   }
 
   static String refusal(ThrowingCallable start) {

@@ -13,15 +13,16 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Body implements Runnable {
 
-  /** A body stays this long, so that a call without the lock would meet it. */
-  private static final Duration STAY = Duration.ofMillis(200);
-
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-
   /** Counts the bodies of one row that run at once. The attempts of one call count as one. */
   static final class Counter {
     private final List<Body> inside = new ArrayList<>();
+    private final Duration stay;
     private long most;
+
+    /** Each body stays for this time, so that a call without the lock would meet it. */
+    Counter(Duration stay) {
+      this.stay = stay;
+    }
 
     synchronized void enter(Body body) {
       inside.add(body);
@@ -41,12 +42,30 @@ public final class Body implements Runnable {
     }
   }
 
-  final CompletableFuture<Boolean> answered = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private final AtomicInteger attempts = new AtomicInteger();
   private final Counter counter;
+  private final Race race;
+  private final Runnable firstStep;
 
   Body(Counter counter) {
+    this(counter, new Race(Race.Order.UNFORCED), () -> {});
+  }
+
+  Body(Counter counter, Race race, Runnable firstStep) {
     this.counter = counter;
+    this.race = race;
+    this.firstStep = firstStep;
+  }
+
+  /** Returns its race with the return of its call. */
+  public Race race() {
+    return race;
+  }
+
+  /** Completes when its first attempt has ended. */
+  public CompletableFuture<?> ended() {
+    return ended.copy();
   }
 
   /** Works on this thread. */
@@ -75,7 +94,7 @@ public final class Body implements Runnable {
 
   /** Begins such work, which ends with the result. */
   public CompletableFuture<Void> startOutlastingCaller() {
-    return startUntil(answered.copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    return startUntil(race.returned());
   }
 
   /** Returns how often the work has begun. */
@@ -83,15 +102,18 @@ public final class Body implements Runnable {
     return attempts.get();
   }
 
-  private CompletableFuture<Void> startUntil(CompletableFuture<?> condition) {
+  CompletableFuture<Void> startUntil(CompletableFuture<?> condition) {
+    race.bodyBegins();
+    firstStep.run();
     counter.enter(this);
     attempts.incrementAndGet();
     return condition
         .thenRunAsync(
             () -> {},
             CompletableFuture.delayedExecutor(
-                STAY.toMillis(), TimeUnit.MILLISECONDS, task -> new Thread(task).start()))
+                counter.stay.toMillis(), TimeUnit.MILLISECONDS, task -> new Thread(task).start()))
         .whenComplete((nothing, failure) -> counter.leave(this))
+        .whenComplete((nothing, failure) -> ended.complete(true))
         .copy();
   }
 }

@@ -2,6 +2,7 @@ package io.election.layers.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.layers.calls.Race.Order;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +20,26 @@ import org.jspecify.annotations.Nullable;
  * never overlap, one warning names the method and the remedy, or the start is refused. A counter in
  * the {@link Body} judges the overlap, and not the state of the lock.
  *
+ * <p>A row that names its lock is played by each of the {@link Callers}. It also fails if a call is
+ * refused, or if the lock stays busy afterwards.
+ *
  * <p>The rows share one application and run at the same time, so each needs a lock of its own.
  */
 public final class NeighbourTable {
   private static final int CALLERS = 3;
+  private static final Duration STAY = Duration.ofMillis(200);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** Calls the locked method of a row, as a user would. */
   public interface Caller {
     /** Makes one call, and waits for its answer; see {@link NeighbourTable#await}. */
     void call(Body body) throws Exception;
+  }
+
+  /** Calls the locked method of a row, and leaves it to the table to await the result. */
+  public interface Start {
+    /** Makes one call, and returns its future or stage. */
+    @Nullable Object call(Body body) throws Exception;
   }
 
   private record Excluding(String name, @Nullable Class<?> heard, Caller caller) {}
@@ -40,6 +51,7 @@ public final class NeighbourTable {
   }
 
   private final List<Excluding> excluding = new ArrayList<>();
+  private final List<Callers.Row> called = new ArrayList<>();
   private final List<Told> warned = new ArrayList<>();
   private final List<Told> refused = new ArrayList<>();
 
@@ -53,6 +65,36 @@ public final class NeighbourTable {
   public NeighbourTable excludes(String name, Class<? extends Throwable> heard, Caller caller) {
     excluding.add(new Excluding(name, heard, caller));
     return this;
+  }
+
+  /** Adds a row of a blocking method for each caller. */
+  public NeighbourTable blocks(String name, String lock, Caller caller) {
+    return returnsLater(name, lock, withoutResult(caller));
+  }
+
+  /** Adds a row for each caller, whose body begins inside the call and ends with the result. */
+  public NeighbourTable returnsLater(String name, String lock, Start start) {
+    called.add(new Callers.Row(name, lock, List.of(Order.UNFORCED), start));
+    return this;
+  }
+
+  /** Adds a row for each caller, whose body runs on an executor, in both orders of its race. */
+  public NeighbourTable races(String name, String lock, Start start) {
+    called.add(new Callers.Row(name, lock, List.of(Order.BODY_FIRST, Order.RETURN_FIRST), start));
+    return this;
+  }
+
+  /** The same for a method without a result, whose body waits for a holder that calls it. */
+  public NeighbourTable follows(String name, String lock, Caller caller) {
+    called.add(new Callers.Row(name, lock, List.of(Order.RETURN_FIRST), withoutResult(caller)));
+    return this;
+  }
+
+  private static Start withoutResult(Caller caller) {
+    return body -> {
+      caller.call(body);
+      return null;
+    };
   }
 
   /** Adds a row that gets one warning, which contains both texts. */
@@ -79,7 +121,18 @@ public final class NeighbourTable {
   /** Plays each row that {@link #excludes} with several callers at once. */
   public void assertBodiesNeverOverlap() {
     assertThat(excluding).isNotEmpty();
-    assertNone(atOnce(excluding.stream().map(row -> () -> play(row))));
+    assertThat(called).as("the rows that need callers").isEmpty();
+    assertNone(atOnce(plays()));
+  }
+
+  /** The same, and plays each row that names its lock with each of these callers. */
+  public void assertBodiesNeverOverlap(Callers callers) {
+    assertThat(called).isNotEmpty();
+    assertNone(atOnce(Stream.concat(plays(), called.stream().map(row -> () -> callers.play(row)))));
+  }
+
+  private Stream<Supplier<List<String>>> plays() {
+    return excluding.stream().map(row -> () -> play(row));
   }
 
   /**
@@ -119,26 +172,35 @@ public final class NeighbourTable {
   }
 
   private static List<String> play(Excluding row) {
-    Body.Counter counter = new Body.Counter();
+    Body.Counter counter = new Body.Counter(STAY);
+    return play(CALLERS, counter, () -> new Body(counter), row.heard(), row.caller()).stream()
+        .map(text -> row.name() + ": " + text)
+        .toList();
+  }
+
+  /** Makes several calls at once, and returns the violations. */
+  static List<String> play(
+      int calls,
+      Body.Counter counter,
+      Supplier<Body> bodies,
+      @Nullable Class<?> heard,
+      Caller caller) {
     List<String> violations =
         new ArrayList<>(
             atOnce(
-                Stream.generate(() -> new Body(counter))
-                    .limit(CALLERS)
-                    .map(body -> () -> call(row, body))));
+                Stream.generate(bodies).limit(calls).map(body -> () -> call(caller, heard, body))));
     if (!Scenario.await(PATIENCE, counter::isEmpty)) {
       violations.add("a body never ends");
     }
     if (counter.most() > 1) {
       violations.add("the bodies of " + counter.most() + " calls ran at once");
     }
-    return violations.stream().distinct().map(text -> row.name() + ": " + text).toList();
+    return violations.stream().distinct().toList();
   }
 
-  private static List<String> call(Excluding row, Body body) {
-    Class<?> heard = row.heard();
+  private static List<String> call(Caller caller, @Nullable Class<?> heard, Body body) {
     try {
-      row.caller().call(body);
+      caller.call(body);
       if (heard != null) {
         return List.of("the caller heard no " + heard.getSimpleName());
       }
@@ -149,7 +211,7 @@ public final class NeighbourTable {
         return List.of("the call failed with " + thrown);
       }
     } finally {
-      body.answered.complete(true);
+      body.race().callReturns();
     }
     return Scenario.await(PATIENCE, () -> body.attempts() > 0)
         ? List.of()
