@@ -47,11 +47,11 @@ public final class CallNesting {
 
   /**
    * Begins an inner call for a call's body. Returns null if the call's hold no longer serves it.
+   * The body is no part of the calls around that call, since their threads go on beside it.
    */
-  public static @Nullable GuardedCall beginBody(GuardedCall call) {
+  static @Nullable GuardedCall beginBody(GuardedCall call) {
     GuardedCall body = beginInside(call, Objects.requireNonNull(call.election), call.description);
     if (body != null) {
-      body.outer = call.outer;
       body.stop.owner = call;
     }
     return body;

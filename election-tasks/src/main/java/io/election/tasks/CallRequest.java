@@ -37,6 +37,9 @@ final class CallRequest {
   /** Whether it has to wait for the server or a sibling. */
   volatile boolean waits;
 
+  /** Whether it is for a body that begins after its call has ended. */
+  volatile boolean isLateBody;
+
   private final NameLock lock;
   private final @Nullable GuardedCall outer = CallNesting.innermost();
   private final boolean hasCaller = CallNesting.hasCaller();
@@ -132,6 +135,14 @@ final class CallRequest {
     }
     String time = "it has waited " + Math.round(waited / 1e9) + " s for " + lock.name;
     return Optional.of(undecided(time + ", but ", leads, awaitsRun, seen));
+  }
+
+  /** O7: the sibling ahead of a late body may be waiting for that body. */
+  Optional<CallDenial> refusalBehindSibling(long now) {
+    return isLateBody && now - sinceNanos >= boundNanos
+        ? Optional.of(
+            CallDenial.busy(description, "other work of " + lock.name + CallDenial.HERE, null))
+        : Optional.empty();
   }
 
   /** A holder with this client's name may be the client itself, with its grant on the way. */

@@ -62,6 +62,7 @@ public final class DirectCall {
       @Nullable Duration wait,
       @Nullable Object context) {
     CallRequest request = new CallRequest(lock, election, description, wait);
+    request.isLateBody = context instanceof GuardedCall;
     GuardedCall inner = CallNesting.beginInner(election, description);
     boolean followsSibling = false;
     try {
@@ -80,6 +81,22 @@ public final class DirectCall {
       throw failure;
     }
     return new DirectCall(lock, request, followsSibling);
+  }
+
+  /**
+   * Asks for the name of a call that holds one, for its body (rule O7). The body is an inner call
+   * while that call lasts, a sibling while its hold lasts, and else a new call.
+   */
+  public static DirectCall requestForBody(GuardedCall call, @Nullable Duration wait) {
+    NameLock lock = Objects.requireNonNull(call.hold()).lock;
+    Election election = Objects.requireNonNull(call.election);
+    GuardedCall inner = CallNesting.beginBody(call);
+    if (inner == null) {
+      return request(lock, election, call.description, wait, call);
+    }
+    CallRequest request = new CallRequest(lock, election, call.description, wait);
+    request.answer.complete(inner);
+    return new DirectCall(lock, request, false);
   }
 
   /** On a thread of its own, an inner call may be inside a transaction that outlasts the holder. */
@@ -137,13 +154,18 @@ public final class DirectCall {
     return request.answer;
   }
 
+  /** Returns whether the calling thread may {@link #await} the answer. */
+  public boolean mayAwait() {
+    return request.isAnsweredAtOnce() || mayWait(lock);
+  }
+
   /**
    * Waits for the answer.
    *
    * @throws IllegalStateException if an event loop would have to wait
    */
   public GuardedCall await() {
-    if (!request.isAnsweredAtOnce() && !mayWait(lock)) {
+    if (!mayAwait()) {
       request.withdraw().ifPresent(GuardedCall::end);
       throw new IllegalStateException(
           request.description

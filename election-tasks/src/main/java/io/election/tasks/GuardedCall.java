@@ -176,6 +176,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     return hold != null;
   }
 
+  /** Returns whether it belongs to a run that the job's next run has to wait for. */
+  public boolean excludesNextRun() {
+    return lease instanceof ClaimedRun run && !run.mayShareLease();
+  }
+
   /** Makes an inner call of another election throw where it would be skipped. */
   public void forbidInnerSkips() {
     forbidsInnerSkips = true;

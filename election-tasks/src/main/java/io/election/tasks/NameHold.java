@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,12 +107,17 @@ final class NameHold {
 
   // The calls
 
-  /** Returns whether the calls of this thread or this context are siblings of its own. */
+  /**
+   * Returns whether the calls of this thread or this context are siblings of its own. The context
+   * of a late body is its call.
+   */
   @SuppressWarnings("ReferenceEquality") // Two contexts with equal entries are not shared.
   boolean isSharedWith(Object thread, @Nullable Object other) {
     return state != State.ENDED
         && state != State.FREED
-        && (thread.equals(transaction) || (other != null && other == context));
+        && (thread.equals(transaction)
+            || (other != null && other == context)
+            || (other instanceof GuardedCall earlier && equals(earlier.hold())));
   }
 
   /** Queues a request, and returns whether a sibling is ahead of it. */
@@ -308,14 +315,21 @@ final class NameHold {
     }
     lookedNanos = now;
     goOn();
+    if (state != State.ASKING) {
+      refuse(request -> request.refusalBehindSibling(now));
+    }
   }
 
   private void ask(long now) {
     CallRequest next = waiting.peek();
     if (next != null && !take(next.election, now)) {
-      for (CallRequest request : List.copyOf(waiting)) {
-        request.refusal(now).ifPresent(denial -> answer(request, request.denied(denial)));
-      }
+      refuse(request -> request.refusal(now));
+    }
+  }
+
+  private void refuse(Function<CallRequest, Optional<CallDenial>> refusal) {
+    for (CallRequest request : List.copyOf(waiting)) {
+      refusal.apply(request).ifPresent(denial -> answer(request, request.denied(denial)));
     }
   }
 

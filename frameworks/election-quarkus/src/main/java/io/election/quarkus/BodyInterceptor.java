@@ -2,24 +2,21 @@ package io.election.quarkus;
 
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
-import io.election.api.log.QueuedLogger;
+import io.election.api.NotLeaderException;
 import io.election.api.thread.CallScope;
-import io.election.tasks.CallNesting;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.lang.System.Logger.Level;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * because all calls of a request share the context of Vert.x.
  *
  * <p>Fault Tolerance can answer the caller before the body has ended or even begun. So the body of
- * a call that holds a lock is an inner call, which keeps the lock. If the lock has ended, the body
- * takes it anew (rule O7).
+ * a call that holds a lock {@linkplain DirectCall#requestForBody has a call of its own}, which ends
+ * when the body returns (rule O7).
  *
  * <p>A stage or {@link Uni} that the body returns keeps the lock only as long as its call does,
  * since a result that has timed out may never end. Such a body only sees the call. A guarded call
@@ -42,9 +39,6 @@ import org.jspecify.annotations.Nullable;
 class BodyInterceptor {
 
   private static final String CALL = Passed.class.getName();
-
-  /** The methods that have had their warning. It is static, since each bean has an interceptor. */
-  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
   /** Each subscription writes it, on any thread, which the map of an invocation does not allow. */
   private static final class Passed {
@@ -80,10 +74,15 @@ class BodyInterceptor {
     // An interceptor on the caller's thread can still give up on the body's result.
     boolean mayOutlast =
         !isInCall || (hasLaterResult(context) && context.getInterceptorBindings().size() > 1);
-    if (mayOutlast && call instanceof GuardedCall held && held.holdsName()) {
-      return underLock(context, passed.guard, held);
+    Callable<@Nullable Object> body = isInCall ? context::proceed : () -> seeing(call, context);
+    if (mayOutlast && call instanceof GuardedCall guarded) {
+      if (guarded.holdsName()) {
+        return underLock(context, passed.guard.method(context), guarded);
+      } else if (guarded.excludesNextRun() && hasLaterResult(context)) {
+        return inRun(body, passed.guard.method(context), guarded);
+      }
     }
-    return isInCall ? context.proceed() : seeing(call, context);
+    return body.call();
   }
 
   private static @Nullable Object seeing(LeaderCall call, InvocationContext context)
@@ -97,71 +96,66 @@ class BodyInterceptor {
     return QuarkusRules.LEADER_ONLY.covers(context.getMethod().getReturnType().getName());
   }
 
-  private static @Nullable Object underLock(
-      InvocationContext context, LeaderOnlyInterceptor guard, GuardedCall call) throws Exception {
-    GuardedCall body = CallNesting.beginBody(call);
-    if (body == null && !hasLaterResult(context)) {
-      return guard.guarded(context, () -> passCall(context));
-    } else if (body != null && !(body.leads() && hasLaterResult(context))) {
-      return guard.method(context).call(body, context::proceed);
-    }
-    String method = guard.method(context).description();
-    return body == null
-        ? underNewLock(context, guard, () -> watched(context.proceed(), call, method))
-        : watched(body.endOnReturn(() -> seeing(call, context)), call, method);
+  private static boolean returnsUni(InvocationContext context) {
+    return context.getMethod().getReturnType() == Uni.class;
   }
 
-  /** The new call gets the body's result as a finished value, so that it ends with the body. */
+  /** A run of a lasting leader ends at a timeout, whether its body has returned or not. */
+  private static @Nullable Object inRun(
+      Callable<@Nullable Object> body, LeaderOnlyMethod method, GuardedCall call) throws Exception {
+    OutlastingWork work = OutlastingWork.ofRun(call, method.description());
+    return work.watchResult(work.watchBody(body));
+  }
+
   @SuppressWarnings("FutureReturnValueIgnored") // The interceptors get the future.
-  private static @Nullable Object underNewLock(
-      InvocationContext context, LeaderOnlyInterceptor guard, Callable<@Nullable Object> body)
+  private static @Nullable Object underLock(
+      InvocationContext context, LeaderOnlyMethod method, GuardedCall call) throws Exception {
+    DirectCall asked = method.requestForBody(call);
+    if (asked.mayAwait() || !hasLaterResult(context)) {
+      return run(asked.await(), context, method, call);
+    }
+    // A cancellation must not reach this future, or nobody would end the body's call.
+    CompletableFuture<@Nullable Object> result =
+        asked
+            .later()
+            .thenApply(
+                body -> {
+                  try {
+                    return run(body, context, method, call);
+                  } catch (Exception failure) {
+                    throw new CompletionException(failure);
+                  }
+                });
+    return returnsUni(context)
+        ? Uni.createFrom().completionStage(result.copy()).chain(work -> (Uni<?>) work)
+        : result.thenCompose(work -> (CompletionStage<?>) work);
+  }
+
+  /** Runs the body in a call of its own, which ends when the body returns. */
+  private static @Nullable Object run(
+      GuardedCall body, InvocationContext context, LeaderOnlyMethod method, GuardedCall call)
       throws Exception {
-    boolean isUni = context.getMethod().getReturnType() == Uni.class;
-    Object outer =
-        guard.guarded(
-            context,
-            () ->
-                isUni
-                    ? Uni.createFrom().item(body.call())
-                    : CompletableFuture.completedFuture(body.call()));
-    if (outer instanceof Uni<?> call) {
-      return call.chain(inner -> inner instanceof Uni<?> work ? work : Uni.createFrom().nullItem());
+    if (!body.leads()) {
+      return returnsUni(context) ? refusedUni(body, method) : method.call(body, context::proceed);
     }
-    return ((CompletionStage<?>) Objects.requireNonNull(outer))
-        .thenCompose(
-            inner ->
-                inner instanceof CompletionStage<?> work
-                    ? work.thenApply(value -> (Object) value)
-                    : CompletableFuture.completedFuture(null));
-  }
-
-  /** Returns the result, and warns if it outlasts its call. */
-  private static @Nullable Object watched(
-      @Nullable Object result, GuardedCall call, String method) {
-    if (result instanceof Uni<?> work) {
-      return Uni.createFrom()
-          .deferred(
-              () -> {
-                AtomicBoolean isDone = new AtomicBoolean();
-                warnUnless(isDone::get, call, method);
-                return work.onItemOrFailure().invoke(() -> isDone.set(true));
-              });
-    } else if (result instanceof CompletionStage<?> work) {
-      warnUnless(() -> work.toCompletableFuture().isDone(), call, method);
+    OutlastingWork work = OutlastingWork.ofLock(call, method.description());
+    if (hasLaterResult(context) && !call.isOver()) {
+      return work.watchResult(body.endOnReturn(() -> seeing(call, context)));
     }
-    return result;
-  }
-
-  private static void warnUnless(BooleanSupplier isDone, GuardedCall call, String method) {
-    call.onEnd(
+    // The call must not see the result, or it would last until a stage has ended.
+    AtomicReference<@Nullable Object> result = new AtomicReference<>();
+    method.call(
+        body,
         () -> {
-          if (!call.stops().wasGivenUp() && !isDone.getAsBoolean() && WARNED.add(method)) {
-            QueuedLogger.create()
-                .log(
-                    Level.WARNING,
-                    method
-                        + " returned a result that has not ended with its call, as after a timeout, so its work may go on without the lock; do the work in the body, and return a finished result");
-          }
+          result.set(hasLaterResult(context) ? context.proceed() : passCall(context));
+          return null;
         });
+    return work.watchResult(result.get());
+  }
+
+  private static Uni<?> refusedUni(GuardedCall body, LeaderOnlyMethod method) {
+    NotLeaderException refusal = method.refusal(body).orElse(null);
+    body.end(refusal);
+    return refusal == null ? Uni.createFrom().nullItem() : Uni.createFrom().failure(refusal);
   }
 }

@@ -166,6 +166,11 @@ public final class LeaderOnlyMethod {
     return DirectCall.request(lock, election, description, onDemand.waitAtMost(), context);
   }
 
+  /** See {@link DirectCall#requestForBody}. */
+  public DirectCall requestForBody(GuardedCall call) {
+    return DirectCall.requestForBody(call, onDemand.waitAtMost());
+  }
+
   /** Warns once of a result of this type, unless its name is empty. */
   private void warnOfResult(String type, boolean hasLock) {
     if (!type.isEmpty() && owesLazyWarning.get() && owesLazyWarning.getAndSet(false)) {

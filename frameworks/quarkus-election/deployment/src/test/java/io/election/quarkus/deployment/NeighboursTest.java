@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Elections;
 import io.election.api.Exclusive;
+import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.log.LogQueue;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Body;
+import io.election.layers.calls.Callers;
 import io.election.layers.calls.NeighbourTable;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InterceptionProxy;
@@ -20,6 +23,8 @@ import io.quarkus.builder.Version;
 import io.quarkus.cache.CacheInvalidateAll;
 import io.quarkus.cache.CacheResult;
 import io.quarkus.maven.dependency.Dependency;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
 import io.quarkus.vertx.ConsumeEvent;
 import io.restassured.RestAssured;
@@ -53,6 +58,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -69,6 +75,7 @@ import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
 import org.eclipse.microprofile.faulttolerance.Asynchronous;
 import org.eclipse.microprofile.faulttolerance.Bulkhead;
 import org.eclipse.microprofile.faulttolerance.CircuitBreaker;
@@ -84,13 +91,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class NeighboursTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String UNENDED = " returned a result that has not ended";
+  private static final String OUTLASTS_RUN = " still works after its call has ended";
   private static final String REMEDY = "do the work in the body";
   private static final Map<String, Body> SENT = new ConcurrentHashMap<>();
 
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
-          .withApplicationRoot(classes -> classes.addClass(JobBackend.class))
+          .withApplicationRoot(classes -> classes.addClasses(JobBackend.class, Raced.class))
           .setForcedDependencies(
               List.of(Dependency.of("io.quarkus", "quarkus-narayana-jta", Version.getVersion())))
           .overrideConfigKey("%test.election.engine", "own-jobs")
@@ -101,20 +109,18 @@ class NeighboursTest {
           .setLogRecordPredicate(
               line ->
                   "io.election".equals(line.getLoggerName())
-                      && line.getLevel().equals(Level.WARNING)
-                      // These warn only if a body begins before its timeout.
-                      && !line.getMessage().matches(".*\\.(slow|late)Uni\\(\\)" + UNENDED + ".*"))
+                      && line.getLevel().equals(Level.WARNING))
           .assertLogRecords(
               log -> table().assertWarnings(log.stream().map(LogRecord::getMessage).toList()));
 
   private static NeighbourTable table() {
     Class<TimeoutException> timeout = TimeoutException.class;
     return new NeighbourTable()
-        .excludes("@Transactional", body -> shop().transactional(body))
+        .blocks("@Transactional", "transactional", body -> shop().transactional(body))
         .excludes("@Transactional, stage", body -> await(shop().transactionalStage(body)))
         .excludes("@Transactional, Future", body -> await(shop().transactionalFuture(body)))
         .excludes("@ActivateRequestContext and @Lock", body -> shop().inRequest(body))
-        .excludes("@Retry", body -> shop().retried(body))
+        .blocks("@Retry", "retried", body -> shop().retried(body))
         .excludes("@Retry, Uni", body -> join(shop().retriedUni(body)))
         .excludes("@Timeout", timeout, body -> shop().timed(body))
         .warns("@Timeout, stage", ".timedStage()" + UNENDED, REMEDY)
@@ -123,20 +129,29 @@ class NeighboursTest {
         .warns("a lost reply, Uni", ".lostUni()" + UNENDED, REMEDY)
         .warns("a late body's stage", ".lateEndless()" + UNENDED, REMEDY)
         .warns("a late subscription", ".overQuota()" + UNENDED, REMEDY)
+        .warns("a job's body", ".hangingJob()" + OUTLASTS_RUN, "@Exclusive")
+        .warns("a job's stage", ".endlessJob()" + OUTLASTS_RUN, "@Exclusive")
         .excludes("@Fallback", body -> shop().withFallback(body))
         .excludes("@Bulkhead, @CircuitBreaker, @RateLimit", body -> shop().limited(body))
         .excludes("@ApplyGuard", timeout, body -> await(shop().guarded(body)))
-        .excludes("@AsynchronousNonBlocking", body -> await(shop().nonBlocking(body)))
-        .excludes("@Asynchronous, stage", body -> await(shop().stage(body)))
-        .excludes("@Asynchronous, Uni", body -> join(shop().uni(body)))
-        .excludes("@Asynchronous, Future", body -> await(shop().future(body)))
-        .excludes("@Asynchronous, Future, @Retry", body -> await(shop().retriedFuture(body)))
+        .returnsLater("@AsynchronousNonBlocking", "non-blocking", body -> shop().nonBlocking(body))
+        .returnsLater("a Uni", "plain-uni", body -> subscribe(shop().plainUni(body)))
+        .races("@Asynchronous, stage", "stage", body -> shop().stage(body))
+        .races("@Asynchronous, Uni", "uni", body -> subscribe(shop().uni(body)))
+        .races("@Asynchronous, Future", "future", body -> shop().future(body))
+        .races("an endless Future", "endless", body -> giveUp(shop().endless(body), body))
+        .warns("an endless Future", ".endless()" + UNENDED, REMEDY)
+        .races(
+            "@Asynchronous, Future, @Retry", "retried-future", body -> shop().retriedFuture(body))
         .excludes("@Asynchronous, Future, @Bulkhead", body -> await(shop().queuedFuture(body)))
-        .excludes("@Asynchronous, @Timeout", timeout, body -> await(shop().slowStage(body)))
-        .excludes("@Asynchronous, @Timeout, Uni", timeout, body -> join(shop().slowUni(body)))
+        .races(
+            "@Asynchronous, @Timeout", "slow-stage", body -> timeOut(shop().slowStage(body), body))
+        .races(
+            "@Asynchronous, @Timeout, Uni",
+            "slow-uni",
+            body -> timeOut(subscribe(shop().slowUni(body)), body))
         .excludes("@Asynchronous, @Timeout, @Retry", timeout, body -> await(shop().slowRetry(body)))
         .excludes("@Asynchronous, @Timeout, @Fallback", body -> await(shop().slowFallback(body)))
-        .excludes("a holder awaits a Future", body -> shop().awaitFuture(body))
         .excludes("a Future calls its own lock", body -> await(shop().futureWithInnerCall(body)))
         .excludes("a stage includes a call", body -> await(shop().stageWithInnerCall(body)))
         .excludes("@CacheResult", body -> shop().cached(body))
@@ -163,6 +178,11 @@ class NeighboursTest {
   /** Each method has a lock of its own, apart from those that call each other. */
   @Singleton
   static class Shop {
+    @Transactional
+    void inTransaction(Runnable work) {
+      work.run();
+    }
+
     @Exclusive("transactional")
     @Transactional
     void transactional(Body body) {
@@ -274,25 +294,42 @@ class NeighboursTest {
       return body.start();
     }
 
+    @Exclusive("plain-uni")
+    Uni<Void> plainUni(Body body) {
+      return Uni.createFrom().completionStage(body::start);
+    }
+
+    @Exclusive("endless")
+    @Raced
+    @Asynchronous
+    Future<Void> endless(Body body) {
+      body.run();
+      return new CompletableFuture<>();
+    }
+
     @Exclusive("stage")
+    @Raced
     @Asynchronous
     CompletionStage<Void> stage(Body body) {
       return done(body);
     }
 
     @Exclusive("uni")
+    @Raced
     @Asynchronous
     Uni<Void> uni(Body body) {
       return Uni.createFrom().completionStage(body::start);
     }
 
     @Exclusive("future")
+    @Raced
     @Asynchronous
     Future<Void> future(Body body) {
       return done(body);
     }
 
     @Exclusive("retried-future")
+    @Raced
     @Asynchronous
     @Retry(jitter = 0)
     Future<Void> retriedFuture(Body body) {
@@ -307,6 +344,7 @@ class NeighboursTest {
     }
 
     @Exclusive("slow-stage")
+    @Raced
     @Asynchronous
     @Timeout(50)
     CompletionStage<Void> slowStage(Body body) {
@@ -314,6 +352,7 @@ class NeighboursTest {
     }
 
     @Exclusive("slow-uni")
+    @Raced
     @Asynchronous
     @Timeout(50)
     Uni<Void> slowUni(Body body) {
@@ -359,17 +398,6 @@ class NeighboursTest {
     Uni<Void> lateUni(Runnable body) {
       body.run();
       return Uni.createFrom().voidItem();
-    }
-
-    @Exclusive("awaited")
-    void awaitFuture(Body body) throws Exception {
-      await(awaited(body));
-    }
-
-    @Exclusive("awaited")
-    @Asynchronous
-    Future<Void> awaited(Body body) {
-      return done(body);
     }
 
     @Exclusive("inner")
@@ -450,13 +478,62 @@ class NeighboursTest {
     @Exclusive("quota")
     @OverQuota
     Uni<Boolean> overQuota() {
-      return Uni.createFrom().item(true);
+      return Uni.createFrom().item(() -> true);
     }
 
     @LeaderOnly(value = "reports", onFollower = OnFollower.THROW)
     @Asynchronous
     Future<?> report(Callable<?> body) throws Exception {
       return CompletableFuture.completedFuture(body.call());
+    }
+  }
+
+  /** Each job runs once, at the start. */
+  @Singleton
+  static class Jobs {
+    private static final String LEAP_DAY = "0 0 0 29 2 ?";
+
+    final CompletableFuture<Void> hangs = new CompletableFuture<>();
+    final CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+
+    void requestRuns(@Observes @Priority(0) StartupEvent start, JobBackend backend) {
+      List.of("hanging", "endless", "overlapping", "punctual")
+          .forEach(job -> backend.requestRun("reports/" + job));
+    }
+
+    @Scheduled(cron = LEAP_DAY)
+    @JobOptions(id = "hanging")
+    @LeaderOnly("reports")
+    @Asynchronous
+    @Timeout(50)
+    CompletionStage<Void> hangingJob() {
+      hangs.complete(null);
+      return done(mayEnd::join);
+    }
+
+    @Scheduled(cron = LEAP_DAY)
+    @JobOptions(id = "endless")
+    @LeaderOnly("reports")
+    @Timeout(50)
+    CompletionStage<Void> endlessJob() {
+      return new CompletableFuture<>();
+    }
+
+    @Scheduled(cron = LEAP_DAY)
+    @JobOptions(id = "overlapping", overlap = true)
+    @LeaderOnly("reports")
+    @Timeout(50)
+    CompletionStage<Void> overlappingJob() {
+      return new CompletableFuture<>();
+    }
+
+    @Scheduled(cron = LEAP_DAY)
+    @JobOptions(id = "punctual")
+    @LeaderOnly("reports")
+    @Asynchronous
+    @Timeout(60_000)
+    Uni<Void> punctualJob() {
+      return Uni.createFrom().voidItem().invoke(() -> {});
     }
   }
 
@@ -611,7 +688,7 @@ class NeighboursTest {
 
   @Test
   void bodiesNeverOverlap() {
-    table().assertBodiesNeverOverlap();
+    table().assertBodiesNeverOverlap(new Callers(bean(Elections.class), shop()::inTransaction));
     // The warning of this row comes with its first call.
     RestAssured.post("/shop/streamed").then().statusCode(200);
   }
@@ -700,6 +777,29 @@ class NeighboursTest {
   }
 
   @Test
+  void runOfALastingLeaderEndsAtItsTimeout() {
+    try {
+      assertThat(outcomeOf("hanging")).isEqualTo(Outcome.FAILED);
+      assertThat(outcomeOf("endless")).isEqualTo(Outcome.FAILED);
+      // The table expects no warning for these.
+      assertThat(outcomeOf("overlapping")).isEqualTo(Outcome.FAILED);
+      assertThat(outcomeOf("punctual")).isEqualTo(Outcome.SUCCEEDED);
+      assertThat(bean(Jobs.class).hangs).succeedsWithin(PATIENCE);
+    } finally {
+      bean(Jobs.class).mayEnd.complete(null);
+    }
+  }
+
+  private static Outcome outcomeOf(String job) {
+    JobBackend backend = bean(JobBackend.class);
+    return Awaitility.await()
+        .pollDelay(Duration.ZERO)
+        .atMost(PATIENCE)
+        .until(() -> backend.record("reports/" + job).result(), Objects::nonNull)
+        .outcome();
+  }
+
+  @Test
   void cacheHitTakesNoLock() {
     Runnable key = () -> {};
     shop().cached(key);
@@ -737,6 +837,27 @@ class NeighboursTest {
 
   private static void join(Uni<?> result) {
     result.await().atMost(PATIENCE);
+  }
+
+  private static CompletableFuture<?> subscribe(Uni<?> result) {
+    return result.subscribeAsCompletionStage();
+  }
+
+  /** Waits for the timeout, which ends the call. Returns the end of the body. */
+  private static Future<?> timeOut(CompletionStage<?> result, Body body) {
+    assertThatThrownBy(() -> await(result)).hasCauseInstanceOf(TimeoutException.class);
+    return body.ended();
+  }
+
+  /** Cancels a result that has not ended with its body. */
+  private static Future<?> giveUp(Future<?> result, Body body) {
+    return body.ended()
+        .thenRunAsync(
+            () -> {
+              assertThat(result).failsWithin(Duration.ofMillis(10));
+              result.cancel(true);
+            },
+            task -> new Thread(task).start());
   }
 
   private static String send(Body body) {
