@@ -120,7 +120,7 @@ final class CallRequest {
         && (hasOwnWait ? isLate : behindOwnWorkNanos >= lock.renewalNanos())) {
       return Optional.of(
           CallDenial.busy(description, "other work of " + lock.name + CallDenial.HERE, null));
-    } else if (seen != null && !leads && isRefusedBy(seen, isLate)) {
+    } else if (seen != null && !leads && isRefusedBy(seen, isLate, waited)) {
       String cause = "replica " + seen.leader().id() + " holds " + lock.name;
       return Optional.of(CallDenial.busy(description, cause, seen.leader()));
     } else if (awaitsRun && isLate) {
@@ -145,10 +145,14 @@ final class CallRequest {
         : Optional.empty();
   }
 
-  /** A holder with this client's name may be the client itself, with its grant on the way. */
-  private boolean isRefusedBy(SeenHolder seen, boolean isLate) {
+  private boolean isRefusedBy(SeenHolder seen, boolean isLate, long waited) {
     boolean isAlive = hasRenewed(seen);
-    return hasOwnWait ? isLate && (isAlive || !lock.campaign.isOwn(seen.leader())) : isAlive;
+    if (hasOwnWait) {
+      // A holder with this client's name may be the client itself, with its grant on the way.
+      return isLate && (isAlive || !lock.campaign.isOwn(seen.leader()));
+    }
+    // A leader renews all its names together, so a renewal may come just after the call began.
+    return isAlive && waited >= lock.renewalNanos();
   }
 
   private boolean hasRenewed(SeenHolder seen) {

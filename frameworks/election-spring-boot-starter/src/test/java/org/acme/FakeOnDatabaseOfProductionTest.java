@@ -21,7 +21,7 @@ import org.springframework.test.annotation.DirtiesContext;
       "url=jdbc:h2:mem:faked-production;DB_CLOSE_DELAY=-1",
       "election.fence.separate-rows=true"
     })
-@DirtiesContext
+@DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
 class FakeOnDatabaseOfProductionTest {
 
   @Autowired FakeElection election;
@@ -39,5 +39,18 @@ class FakeOnDatabaseOfProductionTest {
     try (JdbcFences production = JdbcFences.on(database)) {
       production.raise("shop", 1);
     }
+  }
+
+  @Test
+  void emptiedTableGetsBothRowsBack() {
+    JdbcTemplate jdbc = new JdbcTemplate(database);
+    election.grant();
+    ledger.fenced(() -> {});
+    jdbc.execute("truncate table election_fence");
+
+    ledger.fenced(() -> {});
+
+    assertThat(jdbc.queryForList("select name from election_fence", String.class))
+        .containsExactlyInAnyOrder("shop", "shop (test)");
   }
 }

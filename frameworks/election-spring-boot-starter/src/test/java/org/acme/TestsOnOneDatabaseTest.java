@@ -122,6 +122,34 @@ class TestsOnOneDatabaseTest {
   }
 
   @Test
+  void callCommitsAfterTheSuiteHasEmptiedTheTable() {
+    ApplicationContext context = faked(ownDatabase());
+    context.getBean(FakeElection.class).grant();
+    assertCommits(context);
+
+    jdbc(context).execute("truncate table election_fence");
+    assertCommits(context);
+
+    jdbc(context).update("update election_fence set token = token + 1 where name = 'suite'");
+    assertThatThrownBy(() -> assertCommits(context)).isInstanceOf(NotLeaderException.class);
+  }
+
+  @Test
+  void callCommitsAfterAnotherContextHasRefilledTheTableWithALowerToken() {
+    String url = ownDatabase();
+    ApplicationContext higher = faked(url);
+    ApplicationContext lower = faked(url);
+    higher.getBean(FakeElection.class).grant(7);
+    lower.getBean(FakeElection.class).grant(1);
+    assertCommits(higher);
+
+    jdbc(lower).execute("truncate table election_fence");
+    assertCommits(lower);
+
+    assertCommits(higher);
+  }
+
+  @Test
   void freedLockCommitsAfterAGrantWithAHigherToken() {
     ApplicationContext context = faked(ownDatabase());
     FakeElections elections = context.getBean(FakeElections.class);

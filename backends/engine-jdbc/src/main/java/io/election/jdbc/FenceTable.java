@@ -296,9 +296,9 @@ final class FenceTable implements FenceStore {
     }
   }
 
-  /** Makes the next call look at the row again, which may have been deleted or restored. */
-  void forget(String name) {
-    raised.remove(name);
+  @Override
+  public void forget(String name) {
+    raised.remove(fitted(name));
   }
 
   @Override

@@ -98,6 +98,9 @@ public interface FenceStore {
    */
   default void delete(Map<String, Long> rows) throws LeaseException {}
 
+  /** Makes the next {@link #raise} look at a row again, which may have been deleted or restored. */
+  default void forget(String name) {}
+
   /** Ends the threads. A later call still works. */
   void close();
 }

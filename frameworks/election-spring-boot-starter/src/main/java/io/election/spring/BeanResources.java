@@ -5,6 +5,7 @@ import io.election.api.lease.ApplicationResources;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.member.keys.StartRefusedException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.springframework.beans.factory.BeanFactory;
@@ -15,17 +16,23 @@ import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Offers beans to a backend. The name of an {@link SSLContext} is that of an SSL bundle. */
-record BeanResources(BeanFactory beans)
+/**
+ * Offers beans to a backend. The name of an {@link SSLContext} is that of an SSL bundle.
+ *
+ * @param asked collects the types that it was asked for
+ */
+record BeanResources(BeanFactory beans, Set<Class<?>> asked)
     implements ApplicationResources, ApplicationBeans, MigrationState {
 
   @Override
   public <T> Stream<T> all(Class<T> type) {
+    asked.add(type);
     return beans.getBeanProvider(type).orderedStream();
   }
 
   @Override
   public <T> Optional<T> find(Class<T> type, Optional<String> name) {
+    asked.add(type);
     try {
       if (type == SSLContext.class) {
         SslBundles bundles = beans.getBean(SslBundles.class);

@@ -119,9 +119,9 @@ public class ElectionAutoConfiguration {
     return new CampaignLifecycle(holder, methods, election.getIfUnique(), events);
   }
 
-  @Bean
-  ReleaseLifecycle electionRelease(RuntimeHolder holder) {
-    return new ReleaseLifecycle(holder);
+  @Bean(ReleaseLifecycle.NAME)
+  ReleaseLifecycle electionRelease(RuntimeHolder holder, ConfigurableApplicationContext context) {
+    return new ReleaseLifecycle(holder, context);
   }
 
   @Bean

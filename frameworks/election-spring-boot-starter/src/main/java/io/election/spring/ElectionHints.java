@@ -7,8 +7,11 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.ReflectionUtils;
@@ -34,8 +37,14 @@ final class ElectionHints implements RuntimeHintsRegistrar {
       ReflectionUtils.doWithLocalMethods(
           type, method -> hints.reflection().registerMethod(method, ExecutableMode.INVOKE));
     }
-    // TaskInspection reads them.
-    for (Class<?> type : List.of(CronTrigger.class, new Task(() -> {}).getRunnable().getClass())) {
+    // TaskInspection and BusyExecutors read them.
+    for (Class<?> type :
+        List.of(
+            CronTrigger.class,
+            new Task(() -> {}).getRunnable().getClass(),
+            DefaultSingletonBeanRegistry.class,
+            ExecutorConfigurationSupport.class,
+            SimpleAsyncTaskExecutor.class)) {
       ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField);
     }
   }

@@ -15,8 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -46,6 +49,7 @@ final class RuntimeHolder implements AutoCloseable {
   private final ConfigurableEnvironment environment;
   private final ConfigurableListableBeanFactory beans;
   private final ApplicationElections application = new ApplicationElections(this::describe);
+  private final Set<Class<?>> resourceTypes = ConcurrentHashMap.newKeySet();
   private final ClassLoader loader;
   private final AtomicBoolean hasReportedTest = new AtomicBoolean();
   private final SingletonSupplier<Duration> drainTimeout;
@@ -80,6 +84,13 @@ final class RuntimeHolder implements AutoCloseable {
     return cancelledCallTime.obtain();
   }
 
+  /** Returns the names of the beans that the engine may use, such as its data source. */
+  List<String> resources() {
+    return resourceTypes.stream()
+        .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, false, false)))
+        .toList();
+  }
+
   void start() {
     starting = null;
     application.start();
@@ -100,7 +111,7 @@ final class RuntimeHolder implements AutoCloseable {
   private ElectionRuntime.Builder describe() {
     ElectionRuntime.Builder builder =
         ElectionRuntime.builder(new EnvironmentKeys(environment), applicationName())
-            .resources(new BeanResources(beans))
+            .resources(new BeanResources(beans, resourceTypes))
             .hasDataSource(has(DataSource.class))
             .mayBeInMemory(ClassUtils.isPresent("org.h2.Driver", loader))
             .container(new SpringContainer())

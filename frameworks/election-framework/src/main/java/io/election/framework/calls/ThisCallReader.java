@@ -74,6 +74,8 @@ final class ThisCallReader {
 
   private static final int ALOAD = 25;
   private static final int ALOAD_0 = 42;
+  private static final int IALOAD = 46;
+  private static final int SALOAD = 53;
   private static final int ASTORE = 58;
   private static final int ASTORE_0 = 75;
   private static final int DUP = 89;
@@ -95,6 +97,7 @@ final class ThisCallReader {
   private static final int INVOKESTATIC = 184;
   private static final int INVOKEINTERFACE = 185;
   private static final int INVOKEDYNAMIC = 186;
+  private static final int ARRAYLENGTH = 190;
   private static final int ATHROW = 191;
   private static final int INSTANCEOF = 193;
   private static final int WIDE = 196;
@@ -246,7 +249,7 @@ final class ThisCallReader {
       case GOTO -> leave(at + code.getShort(at + 1));
       case GOTO_W -> leave(at + code.getInt(at + 1));
       case SWAP -> stack.append(new StringBuilder(pop(2)).reverse());
-      case INSTANCEOF -> replace(1, 1);
+      case INSTANCEOF, ARRAYLENGTH -> replace(1, 1);
       case MULTIANEWARRAY -> replace(unsigned(at + 3), 1);
       default -> stepInRange(at, opcode);
     }
@@ -266,6 +269,8 @@ final class ThisCallReader {
       String copied = pop(1 + (opcode - DUP) / 3);
       String skipped = pop((opcode - DUP) % 3);
       stack.append(copied).append(skipped).append(copied);
+    } else if (opcode >= IALOAD && opcode <= SALOAD) {
+      replace(2, HEIGHTS.charAt(opcode) - '2');
     } else if (opcode == ATHROW || (opcode >= IRETURN && opcode <= RETURN)) {
       endPath();
     } else {
@@ -324,7 +329,9 @@ final class ThisCallReader {
     } else if (!method.name().equals("<init>") || mayBeBean(operands.charAt(0))) {
       report(
           opcode == INVOKESPECIAL ? Call.Kind.EXACT : Call.Kind.VIRTUAL, method, operands, false);
-    } else if (method.owner().startsWith(file.name + "$")) {
+    } else if (method.owner().startsWith(file.name + "$")
+        // After this(...), the other constructor stores the bean.
+        || (isCapturing && method.owner().equals(file.name))) {
       report(Call.Kind.NEW_INNER, method, operands, true);
     }
   }
@@ -384,6 +391,9 @@ final class ThisCallReader {
     int cases =
         isTable ? code.getInt(table + 8) - code.getInt(table + 4) + 1 : code.getInt(table + 4);
     int end = isTable ? table + 12 + 4 * cases : table + 8 + 8 * cases;
+    if (end <= at) {
+      throw new IllegalArgumentException("a switch has a negative length");
+    }
     for (int offset = table + 12; offset < end; offset += isTable ? 4 : 8) {
       jump(at + code.getInt(offset));
     }

@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Lets the applications of a test suite share a database, although the tokens of each begin at 1.
  * If an earlier test has left a higher token in a row, this application's tokens count on from
- * there. No row is ever lowered, and a token that the test itself writes still refuses the call.
- * Outside tests it passes each call on.
+ * there. No row is ever lowered, and a token that the test itself writes still refuses the call. A
+ * row that the test deletes is raised again. Outside tests it passes each call on.
  */
 final class FencesOfTests implements FenceStore {
 
@@ -69,9 +69,22 @@ final class FencesOfTests implements FenceStore {
         shifted = stored;
       }
     }
+    if (isLeftOver(name, shifted) && wasReset(name, shifted)) {
+      table.forget(name);
+    }
     Fence fence = table.raise(name, shifted, mayWait);
     remember(name, shifted);
     return fence;
+  }
+
+  /** Many suites empty all tables before each test. */
+  private boolean wasReset(String name, long token) {
+    try {
+      return table.token(name, null).filter(stored -> stored >= token).isEmpty();
+    } catch (SQLException outage) {
+      // The transaction checks the row in any case.
+      return false;
+    }
   }
 
   @Override

@@ -33,8 +33,8 @@ final class SimulatedSuccessors {
   /** Returns a fence that checks the shared row of this name after the separate one. */
   Fence watch(String name, long token, Fence separate) throws SQLException {
     Admission last = admissions.get(name);
-    if (last == null || last.token() != token) {
-      Optional<Long> stored = table.token(name, null);
+    Optional<Long> stored = table.token(name, null);
+    if (last == null || last.token() != token || stored.isEmpty()) {
       requireNone(name, token, stored);
       if (stored.isEmpty()) {
         table.exclude(name, PLACEHOLDER);

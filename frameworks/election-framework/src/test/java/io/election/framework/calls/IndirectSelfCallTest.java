@@ -74,6 +74,29 @@ class IndirectSelfCallTest {
     }
   }
 
+  static class AfterChainedConstructors extends Shop {
+    class Clerk implements Runnable {
+      Clerk() {
+        this(1L);
+      }
+
+      Clerk(long count) {
+        this(count, "each");
+      }
+
+      Clerk(long count, String unit) {}
+
+      @Override
+      public void run() {
+        sell();
+      }
+    }
+
+    public void order() {
+      new Clerk().run();
+    }
+  }
+
   static class InReusedSlot extends Shop {
     public void order() {
       for (Shop other : List.of(next)) {
@@ -103,6 +126,7 @@ class IndirectSelfCallTest {
         InParameter.class,
         InLambda.class,
         InInnerClass.class,
+        AfterChainedConstructors.class,
         InReusedSlot.class,
         UnderAnotherLock.class
       })
@@ -168,6 +192,14 @@ class IndirectSelfCallTest {
     }
   }
 
+  static class ChainedConstructorsOfHolder extends AfterChainedConstructors {
+    @Override
+    @Exclusive("stock")
+    public void order() {
+      super.order();
+    }
+  }
+
   static class InExclusiveTask extends Shop {
     public boolean order(Elections elections) {
       return elections.runExclusively("stock", () -> sellWithDefaults(1, this));
@@ -210,6 +242,7 @@ class IndirectSelfCallTest {
         ChangedBeforeFailure.class,
         HelperOfHolder.class,
         LambdaOfHolder.class,
+        ChainedConstructorsOfHolder.class,
         InExclusiveTask.class,
         InExclusiveTaskOfInnerClass.class,
         OfALeader.class
@@ -252,6 +285,18 @@ class IndirectSelfCallTest {
     }
   }
 
+  static class InElementOfArray extends Shop {
+    public void order() {
+      sellAtFirst(this);
+    }
+
+    private static void sellAtFirst(Object shops) {
+      if (shops instanceof Shop[] array) {
+        array[0].sell();
+      }
+    }
+  }
+
   static class LambdaOfALeader {
     @LeaderOnly
     public void sell() {}
@@ -265,7 +310,13 @@ class IndirectSelfCallTest {
 
   @ParameterizedTest
   @ValueSource(
-      classes = {Holder.class, Reassigned.class, CapturesAnother.class, LambdaOfALeader.class})
+      classes = {
+        Holder.class,
+        Reassigned.class,
+        CapturesAnother.class,
+        InElementOfArray.class,
+        LambdaOfALeader.class
+      })
   void aGuardedCallStaysSilent(Class<?> bean) {
     assertThat(findings(bean)).isEmpty();
   }

@@ -168,6 +168,22 @@ class HoldTest extends JobStage {
     assertThat(calls).filteredOn(call -> call.call.leads()).hasSize(1);
   }
 
+  /** A leader renews all its names together, so a renewal can come at any time of a call. */
+  @Test
+  void renewalOfTheHolderDoesNotShortenTheWait() {
+    answered(onDemand(), CallPlan.plain(HOUR));
+    JobReplica other = onDemand();
+    long fifth = Duration.ofNanos(other.election.campaign.leaseNanos()).toMillis() / 5;
+
+    for (int phase = 0; phase < 1_000; phase += 50) {
+      pass(2_000 - world.now % 1_000 + phase);
+      SimulatedCall call = answered(other, CallPlan.plain(1));
+
+      assertThat(CallDenial.of(call.call).orElseThrow().isBusy()).isTrue();
+      assertThat(call.answeredAt - call.askedAt).isBetween(fifth, fifth + 500);
+    }
+  }
+
   @Test
   void statedWaitOutlastsALivingHolder() {
     JobReplica holder = onDemand();

@@ -1,0 +1,92 @@
+package io.election.spring;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
+
+/**
+ * The executors of a closing context that still have tasks. Spring waits for these only when it
+ * destroys them, as with {@code spring.task.scheduling.shutdown.await-termination}.
+ */
+final class BusyExecutors {
+
+  private static final String LOSS = "a task for which the stop waits may get no lock";
+
+  private final ConfigurableListableBeanFactory beans;
+
+  BusyExecutors(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  boolean exist() {
+    return !fromOldestExecutor().isEmpty();
+  }
+
+  /**
+   * Has Spring destroy these executors before a bean, and the resources of that bean after it. All
+   * other beans keep their order, since the destruction of one of them may end a task.
+   *
+   * @return false if the tasks have ended meanwhile
+   */
+  boolean destroyBefore(String bean, List<String> resources) {
+    List<String> earlier = new ArrayList<>(fromOldestExecutor());
+    if (earlier.isEmpty()) {
+      return false;
+    }
+    resources.forEach(resource -> beans.registerDependentBean(resource, bean));
+    Set<String> later = new HashSet<>();
+    addWithDependencies(bean, later);
+    earlier.removeAll(later);
+    // Spring destroys the youngest bean first, but dependents in the order of their registration.
+    Collections.reverse(earlier);
+    earlier.forEach(name -> beans.registerDependentBean(bean, name));
+    return true;
+  }
+
+  private void addWithDependencies(String bean, Set<String> names) {
+    if (names.add(bean)) {
+      Stream.of(beans.getDependenciesForBean(bean))
+          .forEach(dependency -> addWithDependencies(dependency, names));
+    }
+  }
+
+  /** Returns the beans that Spring will destroy, from the oldest busy executor to the youngest. */
+  private List<String> fromOldestExecutor() {
+    List<String> names = List.of();
+    if (field(beans, "disposableBeans") instanceof Map<?, ?> disposable) {
+      synchronized (disposable) {
+        names = disposable.keySet().stream().map(String::valueOf).toList();
+      }
+    }
+    return names.stream().dropWhile(name -> !isBusy(beans.getSingleton(name))).toList();
+  }
+
+  private static boolean isBusy(@Nullable Object bean) {
+    if (bean instanceof SimpleAsyncTaskExecutor) {
+      // It knows its threads only if it will wait for them.
+      return field(bean, "activeThreads") instanceof Collection<?> threads && !threads.isEmpty();
+    }
+    // Spring has already waited for one that is stopped. A scheduler's queue holds future tasks.
+    return bean instanceof ExecutorConfigurationSupport executor
+        && executor.isRunning()
+        && field(bean, "executor") instanceof ThreadPoolExecutor pool
+        && (pool.getActiveCount() > 0
+            || (!(pool instanceof ScheduledExecutorService) && !pool.getQueue().isEmpty()));
+  }
+
+  private static @Nullable Object field(Object owner, String name) {
+    LibraryObjects.expectField(owner, List.of(name), LOSS);
+    return LibraryObjects.field(owner, name);
+  }
+}
