@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>storage.h2</module.name>
-    <slow.tests>*CrashStateTest,*KillTest,*PowerCutTest</slow.tests>
+    <slow.tests>DirectoryFaultTest,*CrashStateTest,*KillTest,*PowerCutTest</slow.tests>
     <medium.tests>LateVolumeTest</medium.tests>
   </properties>
 

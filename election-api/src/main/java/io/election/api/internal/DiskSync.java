@@ -1,9 +1,12 @@
 package io.election.api.internal;
 
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
@@ -17,6 +20,17 @@ import java.nio.file.StandardCopyOption;
 public final class DiskSync {
 
   private DiskSync() {}
+
+  /** Writes a file anew, and syncs its content. */
+  public static void write(Path file, byte[] content) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, CREATE, TRUNCATE_EXISTING, WRITE)) {
+      ByteBuffer buffer = ByteBuffer.wrap(content);
+      while (buffer.hasRemaining()) {
+        channel.write(buffer);
+      }
+      channel.force(true);
+    }
+  }
 
   /** Gives a synced file another name in its directory, atomically and durably. */
   public static void rename(Path source, Path target) throws IOException {

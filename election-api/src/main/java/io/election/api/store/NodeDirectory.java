@@ -5,7 +5,6 @@ import io.election.api.internal.OperatingSystem;
 import io.election.api.log.QueuedLogger;
 import io.election.api.store.StoreException.Problem;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
@@ -133,18 +132,7 @@ public final class NodeDirectory implements AutoCloseable {
    */
   public void replace(String name, byte[] content) throws IOException {
     Path temporary = temporary(name);
-    try (FileChannel channel =
-        FileChannel.open(
-            temporary,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer buffer = ByteBuffer.wrap(content);
-      while (buffer.hasRemaining()) {
-        channel.write(buffer);
-      }
-      channel.force(true);
-    }
+    DiskSync.write(temporary, content);
     DiskSync.rename(temporary, file(name));
   }
 

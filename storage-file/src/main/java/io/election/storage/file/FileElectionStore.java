@@ -2,11 +2,11 @@ package io.election.storage.file;
 
 import io.election.api.internal.DiskSync;
 import io.election.api.store.ElectionStore;
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.PinnedDirectory;
 import io.election.api.store.internal.RecordFile;
 import io.election.api.store.internal.SaveGuard;
 import java.io.IOException;
@@ -21,11 +21,11 @@ final class FileElectionStore implements ElectionStore {
   static final String RECORD_FILE = BuiltInStore.FILE.fileName();
 
   private final RecordFile record;
-  private final NodeDirectory directory;
+  private final PinnedDirectory directory;
   private final Path file;
   private final SaveGuard guard;
 
-  private FileElectionStore(StoreLocation location, NodeDirectory directory) {
+  private FileElectionStore(StoreLocation location, PinnedDirectory directory) {
     this.record = new RecordFile(location, directory);
     this.directory = directory;
     this.file = directory.file(RECORD_FILE);
@@ -34,10 +34,10 @@ final class FileElectionStore implements ElectionStore {
 
   static FileElectionStore open(StoreLocation location) throws StoreException {
     FileElectionStore store =
-        new FileElectionStore(location, NodeDirectory.open(location.directory()));
+        new FileElectionStore(location, PinnedDirectory.open(location.directory()));
     try {
-      BuiltInStore.FILE.refuseIfMoved(location.directory());
-      store.finishInterruptedSave();
+      store.directory.run(() -> BuiltInStore.FILE.refuseIfMoved(location.directory()));
+      store.directory.run(store::finishInterruptedSave);
       store.load();
       return store;
     } catch (StoreException | RuntimeException e) {
@@ -64,16 +64,21 @@ final class FileElectionStore implements ElectionStore {
 
   @Override
   public Optional<PersistentState> load() throws StoreException {
-    Optional<PersistentState> state = record.read();
+    Optional<PersistentState> state = directory.query(record::read);
     state.ifPresent(guard::remember);
     return state;
   }
 
   @Override
   public void save(PersistentState state) throws StoreException {
-    guard.check(state, record::read);
+    directory.pin();
+    directory.run(
+        () -> {
+          guard.check(state, record::read);
+          guard.expect(state);
+          record.write(state);
+        });
     guard.remember(state);
-    record.write(state);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.h2.api.ErrorCode;
 
@@ -26,8 +27,11 @@ final class DatabaseFailure {
     if (errorCode == ErrorCode.FILE_VERSION_ERROR_1) {
       return StoreException.newerFormat(file, "of a later H2", "that of its own H2");
     }
-    if (causes(failure).anyMatch(DatabaseFailure::isOfTheDisk)) {
-      return StoreException.unavailable(file, "be read", failure);
+    // H2's own message does not name the cause.
+    Optional<Throwable> ofTheDisk =
+        causes(failure).filter(DatabaseFailure::isOfTheDisk).findFirst();
+    if (ofTheDisk.isPresent()) {
+      return StoreException.unavailable(file, "be read", ofTheDisk.get());
     }
     return StoreException.damaged(file, finding(failure), failure);
   }

@@ -3,9 +3,10 @@ package io.election.storage.h2;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.election.api.internal.DiskSync;
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
+import io.election.api.store.internal.PinnedDirectory;
 import io.election.storage.h2.internal.ClosingFileSystem;
+import io.election.storage.h2.internal.PinnedFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,16 +47,16 @@ final class DatabaseFile {
       ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;RETENTION_TIME=0;MAX_COMPACT_TIME=0"
           + ";CACHE_SIZE=64;TRACE_LEVEL_FILE=0";
 
-  private final NodeDirectory directory;
+  private final PinnedDirectory directory;
   private final String fileSystem;
   private final Path path;
   private final String address;
 
-  DatabaseFile(NodeDirectory directory, String fileSystem) {
+  DatabaseFile(PinnedDirectory directory, String fileSystem) {
     this(directory, fileSystem, NAME);
   }
 
-  private DatabaseFile(NodeDirectory directory, String fileSystem, String name) {
+  private DatabaseFile(PinnedDirectory directory, String fileSystem, String name) {
     this.directory = directory;
     this.fileSystem = fileSystem;
     this.path = directory.file(name);
@@ -74,7 +75,12 @@ final class DatabaseFile {
    */
   Connection connect(boolean mustExist) throws StoreException {
     JdbcDataSource source = new JdbcDataSource();
-    source.setURL("jdbc:h2:" + address + (mustExist ? ";IFEXISTS=TRUE" : ""));
+    source.setURL(
+        "jdbc:h2:" + PinnedFileSystem.PREFIX + address + (mustExist ? ";IFEXISTS=TRUE" : ""));
+    return PinnedFileSystem.connect(directory, () -> connect(source, mustExist));
+  }
+
+  private Connection connect(JdbcDataSource source, boolean mustExist) throws StoreException {
     Connection connection = null;
     boolean ready = false;
     try {
@@ -162,7 +168,7 @@ final class DatabaseFile {
     } finally {
       closeQuietly(connection);
     }
-    DiskSync.rename(replacement.path, path);
+    directory.rename(replacement.path, path);
   }
 
   /**

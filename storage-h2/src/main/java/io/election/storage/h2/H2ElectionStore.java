@@ -2,11 +2,11 @@ package io.election.storage.h2;
 
 import io.election.api.store.ElectionRecord;
 import io.election.api.store.ElectionStore;
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.PinnedDirectory;
 import io.election.api.store.internal.SaveGuard;
 import java.io.IOException;
 import java.sql.Connection;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class H2ElectionStore implements ElectionStore {
 
   private final StoreLocation location;
-  private final NodeDirectory directory;
+  private final PinnedDirectory directory;
   private final DatabaseFile database;
   private final SaveCount saveCount;
   private final SaveGuard guard;
@@ -37,7 +37,7 @@ final class H2ElectionStore implements ElectionStore {
   /** Whether somebody else has deleted or changed the file since the last successful save. */
   private boolean isLost;
 
-  private H2ElectionStore(StoreLocation location, NodeDirectory directory, String fileSystem) {
+  private H2ElectionStore(StoreLocation location, PinnedDirectory directory, String fileSystem) {
     this.location = location;
     this.directory = directory;
     this.database = new DatabaseFile(directory, fileSystem);
@@ -47,9 +47,9 @@ final class H2ElectionStore implements ElectionStore {
 
   static H2ElectionStore open(StoreLocation location, String fileSystem) throws StoreException {
     H2ElectionStore store =
-        new H2ElectionStore(location, NodeDirectory.open(location.directory()), fileSystem);
+        new H2ElectionStore(location, PinnedDirectory.open(location.directory()), fileSystem);
     try {
-      BuiltInStore.H2.refuseIfMoved(location.directory());
+      store.directory.run(() -> BuiltInStore.H2.refuseIfMoved(location.directory()));
       store.load();
       return store;
     } catch (StoreException | RuntimeException e) {
@@ -60,6 +60,10 @@ final class H2ElectionStore implements ElectionStore {
 
   @Override
   public Optional<PersistentState> load() throws StoreException {
+    return directory.query(this::read);
+  }
+
+  private Optional<PersistentState> read() throws StoreException {
     try {
       Optional<EarlierTable> earlier = earlierTable();
       Optional<RecordRow> row = earlier.isPresent() ? earlier.get().row() : table().read();
@@ -81,6 +85,12 @@ final class H2ElectionStore implements ElectionStore {
 
   @Override
   public void save(PersistentState state) throws StoreException {
+    directory.pin();
+    directory.run(() -> write(state));
+    guard.remember(state);
+  }
+
+  private void write(PersistentState state) throws StoreException {
     if (stamp != null && !stamp.fits(database.path())) {
       isLost = true;
       disconnect();
@@ -89,7 +99,7 @@ final class H2ElectionStore implements ElectionStore {
     if (connection == null) {
       guard.check(state, () -> Optional.of(stateIn(database.readUnchanged())));
     }
-    guard.remember(state);
+    guard.expect(state);
     RecordTable table = isLost || earlierTable().isPresent() ? null : table();
     long count = (isLost ? savesAtPath() : saves) + 1;
     try {
@@ -153,7 +163,9 @@ final class H2ElectionStore implements ElectionStore {
         table.sync();
         finishInterruptedSave(finishedSaves);
       }
-      stamp = FileStamp.of(database.path());
+      FileStamp opening = FileStamp.of(database.path());
+      directory.requirePinned();
+      stamp = opening;
       ready = true;
       return opened;
     } catch (SQLException | RuntimeException e) {

@@ -2,10 +2,10 @@ package io.election.storage.h2;
 
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.PinnedDirectory;
 import io.election.api.store.internal.RecordMover;
 import jakarta.enterprise.context.ApplicationScoped;
 
@@ -41,8 +41,10 @@ public class H2ElectionStoreFactory implements ElectionStoreFactory, RecordMover
   @Override
   public void move(StoreLocation location, BuiltInStore target) throws StoreException {
     requireUsablePath(location);
-    try (NodeDirectory directory = NodeDirectory.open(location.directory())) {
-      new RecordMove(location, directory, new DatabaseFile(directory, fileSystem)).to(target);
+    try (PinnedDirectory directory = PinnedDirectory.open(location.directory())) {
+      RecordMove move =
+          new RecordMove(location, directory, new DatabaseFile(directory, fileSystem));
+      directory.run(() -> move.to(target));
     }
   }
 

@@ -1,11 +1,11 @@
 package io.election.storage.h2;
 
 import io.election.api.store.ElectionRecord;
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.PinnedDirectory;
 import io.election.api.store.internal.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import java.sql.SQLException;
  * Moves the record between the file store and H2, in a locked directory (rule T9). The target has
  * it durably before the source gives it up, and no file that holds a record is changed in place.
  */
-record RecordMove(StoreLocation location, NodeDirectory directory, DatabaseFile database) {
+record RecordMove(StoreLocation location, PinnedDirectory directory, DatabaseFile database) {
 
   void to(BuiltInStore target) throws StoreException {
     Path path = location.directory();
@@ -36,6 +36,7 @@ record RecordMove(StoreLocation location, NodeDirectory directory, DatabaseFile 
       } else {
         new RecordFile(location, directory).write(state);
         source.markMoved(directory);
+        directory.requirePinned();
         Files.delete(database.path());
       }
     } catch (IOException | SQLException | RuntimeException e) {

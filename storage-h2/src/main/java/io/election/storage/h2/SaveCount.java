@@ -2,9 +2,9 @@ package io.election.storage.h2;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
 import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.PinnedDirectory;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -22,10 +22,10 @@ final class SaveCount {
 
   static final String FILE = BuiltInStore.H2.fileName();
 
-  private final NodeDirectory directory;
+  private final PinnedDirectory directory;
   private final Path file;
 
-  SaveCount(NodeDirectory directory) {
+  SaveCount(PinnedDirectory directory) {
     this.directory = directory;
     this.file = directory.file(FILE);
   }

@@ -16,6 +16,7 @@ import io.election.storage.file.FileElectionStoreFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -81,7 +82,9 @@ class LateVolumeTest {
           .singleElement()
           .asString()
           .startsWith("WARNING a record of term 5 has appeared")
-          .contains("replaces it");
+          .contains("replaces it")
+          // The same line follows if a volume goes away, and the mount point has the latest record.
+          .doesNotContain("empty");
     }
     assertLoads(kind, ADMITTED);
   }
@@ -137,6 +140,45 @@ class LateVolumeTest {
       store.save(BLANK);
     }
     assertLoads(kind, BLANK);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theRecordThatFailedSavesHaveLeftIsTheNodesOwn(BuiltInStore kind) throws Exception {
+    try (ElectionStore store = open(kind);
+        LogLines log = LogLines.open()) {
+      store.save(REAL);
+      Files.move(path(), root.resolve("hidden"));
+      assertRefused(store, REAL.advanceTo(6), path() + " is missing");
+      assertThat(path()).doesNotExist();
+      Files.move(root.resolve("hidden"), path());
+
+      // H2 writes a new database if the old one has been touched.
+      if (kind == BuiltInStore.H2) {
+        Files.setLastModifiedTime(path().resolve(DatabaseFile.NAME), FileTime.fromMillis(0));
+      }
+      String scratch =
+          kind == BuiltInStore.H2 ? DatabaseFile.REPLACEMENT : kind.fileName() + ".tmp";
+      Path obstacle = Files.createDirectories(path().resolve(scratch).resolve("obstacle"));
+      assertRefused(store, REAL.advanceTo(7), "cannot be written");
+      assertRefused(store, REAL.advanceTo(8), "cannot be written");
+      Files.delete(obstacle);
+      Files.delete(path().resolve(scratch));
+      store.save(REAL.advanceTo(9));
+
+      assertThat(log.told()).isEmpty();
+    }
+    assertLoads(kind, REAL.advanceTo(9));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anUnreadableFileOfTheOtherStoreIsNotCalledARecord(BuiltInStore kind) throws Exception {
+    try (ElectionStore store = open(kind)) {
+      Files.deleteIfExists(path().resolve(DatabaseFile.NAME));
+      Path unreadable = Files.createDirectory(path().resolve(kind.other().fileName()));
+      assertRefused(store, BLANK, unreadable + " cannot be read");
+    }
   }
 
   /** After it has replaced a deleted file, H2 has no connection, and the next save opens one. */

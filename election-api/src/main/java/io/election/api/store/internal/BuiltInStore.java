@@ -2,7 +2,6 @@ package io.election.api.store.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +58,7 @@ public enum BuiltInStore {
   }
 
   /** Gives up its record, atomically and durably. */
-  public void markMoved(NodeDirectory directory) throws IOException {
+  public void markMoved(PinnedDirectory directory) throws IOException {
     directory.replace(fileName, marker());
   }
 

@@ -3,7 +3,6 @@ package io.election.api.store.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.election.api.store.ElectionRecord;
-import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
@@ -15,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads and writes the file store's record in a directory that the caller has locked. */
-public record RecordFile(StoreLocation location, NodeDirectory directory) {
+public record RecordFile(StoreLocation location, PinnedDirectory directory) {
 
   private static final String NAME = BuiltInStore.FILE.fileName();
 

@@ -7,8 +7,13 @@ import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreException.Problem;
 import io.election.api.store.StoreLocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +32,8 @@ public final class SaveGuard {
   private final BuiltInStore otherStore;
   private final boolean otherStoreHadRecord;
 
-  // After a failed write, the disk may hold either of the last two states.
-  private @Nullable PersistentState latest;
-  private @Nullable PersistentState previous;
+  /** The last state known to be on the disk, and those of the failed writes since then. */
+  private final Set<PersistentState> own = new HashSet<>();
 
   public SaveGuard(StoreLocation location, BuiltInStore store) {
     this.location = location;
@@ -54,10 +58,15 @@ public final class SaveGuard {
         : next.term() > found.term();
   }
 
-  /** Notes a state that the store has loaded, or is about to write. */
+  /** Notes a state that the store has loaded or saved. */
   public void remember(PersistentState state) {
-    previous = latest;
-    latest = state;
+    own.clear();
+    own.add(state);
+  }
+
+  /** Notes a state that the store is about to write. A failed write may still reach the disk. */
+  public void expect(PersistentState state) {
+    own.add(state);
   }
 
   /**
@@ -66,12 +75,13 @@ public final class SaveGuard {
    */
   public void check(PersistentState next, Reader reader) throws StoreException {
     PersistentState found = readValid(reader);
-    if (found != null && (found.equals(latest) || found.equals(previous))) {
+    if (found != null && own.contains(found)) {
       remember(found);
       return;
     }
     // The next start would merge both records, and could prefer this one (rule T10).
     if (!otherStoreHadRecord && otherStore.hasRecord(location.directory())) {
+      requireReadable(location.directory().resolve(otherStore.fileName()));
       throw restartNeeded("in store " + otherStore);
     }
     if (found == null) {
@@ -87,8 +97,17 @@ public final class SaveGuard {
             appeared("of term " + found.term())
                 + "; the node replaces it with its present record of term "
                 + next.term()
-                + "; stop the node, unmount the volume and empty the mount point, whose old record could"
-                + " repeat tokens; then mount the volume before the node starts");
+                + "; never start the node on a directory that was at this path before, because its"
+                + " older record could repeat tokens");
+  }
+
+  /** A file that cannot be read may be missing, or hold only the marker of a move. */
+  private static void requireReadable(Path file) throws StoreException {
+    try {
+      Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw StoreException.unavailable(file, "be read", e);
+    }
   }
 
   private @Nullable PersistentState readValid(Reader reader) throws StoreException {

@@ -1,0 +1,150 @@
+package io.election.api.store.internal;
+
+import io.election.api.internal.DiskSync;
+import io.election.api.store.NodeDirectory;
+import io.election.api.store.StoreException;
+import io.election.api.store.StoreException.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a start or a save of a built-in store within one directory (rule T11). A store works by
+ * path, and a volume can be mounted there or unmounted between any two steps.
+ */
+public final class PinnedDirectory implements AutoCloseable {
+
+  /** Reads or writes files of the directory. */
+  @FunctionalInterface
+  public interface Work {
+    void run() throws StoreException;
+  }
+
+  /** Reads files of the directory. */
+  @FunctionalInterface
+  public interface Query<T> {
+    T run() throws StoreException;
+  }
+
+  private final Path path;
+  private final NodeDirectory locked;
+
+  /** The directory's inode; null on Windows, where an open directory cannot be replaced. */
+  private @Nullable Object pinned;
+
+  private PinnedDirectory(Path path) throws StoreException {
+    this.path = path;
+    // The pin precedes the lock, so that a start cannot use a directory that it has not locked.
+    pin();
+    this.locked = NodeDirectory.open(path);
+  }
+
+  /** Locks and pins the directory, and makes it if it is missing. */
+  public static PinnedDirectory open(Path path) throws StoreException {
+    if (!Files.isDirectory(path)) {
+      NodeDirectory.open(path).close();
+    }
+    return new PinnedDirectory(path);
+  }
+
+  /** Accepts the directory that is at the path now. A save then asks {@link SaveGuard}. */
+  public void pin() throws StoreException {
+    pinned = identity();
+  }
+
+  /** Runs the work as {@link #query} does. */
+  public void run(Work work) throws StoreException {
+    query(
+        () -> {
+          work.run();
+          return true;
+        });
+  }
+
+  /**
+   * Runs the query, and fails if the pinned directory is then out of reach. That failure replaces
+   * the query's own, which could call a sound record damaged.
+   */
+  public <T> T query(Query<T> query) throws StoreException {
+    T result;
+    try {
+      result = query.run();
+    } catch (StoreException failure) {
+      check();
+      throw failure;
+    }
+    check();
+    return result;
+  }
+
+  /** Stops work that is about to change a file of another directory. */
+  public void requirePinned() throws IOException {
+    try {
+      check();
+    } catch (StoreException changed) {
+      throw new IOException(changed.getMessage(), changed);
+    }
+  }
+
+  private void check() throws StoreException {
+    if (!Objects.equals(pinned, identity())) {
+      throw new StoreException(
+          Problem.UNAVAILABLE,
+          path
+              + " was replaced while the node used it, perhaps because a volume was mounted late;"
+              + " if the start has failed, restart the node on its own volume");
+    }
+  }
+
+  private @Nullable Object identity() throws StoreException {
+    try {
+      // Only a process that may enter the directory can look up the dot.
+      return Files.readAttributes(path.resolve("."), BasicFileAttributes.class).fileKey();
+    } catch (NoSuchFileException e) {
+      throw new StoreException(
+          Problem.UNAVAILABLE,
+          path
+              + " is missing, perhaps because its volume was unmounted; bring it back, and do not"
+              + " restart the node before that",
+          e);
+    } catch (IOException e) {
+      throw StoreException.unavailable(path, "be used as a data directory", e);
+    }
+  }
+
+  public Path file(String name) {
+    return locked.file(name);
+  }
+
+  /** Does what {@link NodeDirectory#replace} does, but only in the pinned directory. */
+  public void replace(String name, byte[] content) throws IOException {
+    Path temporary = file(name + NodeDirectory.TEMPORARY_SUFFIX);
+    DiskSync.write(temporary, content);
+    rename(temporary, file(name));
+  }
+
+  /**
+   * Renames a synced file. A volume that comes after the check lacks that file, and stays whole.
+   */
+  public void rename(Path source, Path target) throws IOException {
+    requirePinned();
+    DiskSync.rename(source, target);
+  }
+
+  public void discardInterruptedReplace(String name) throws IOException {
+    locked.discardInterruptedReplace(name);
+  }
+
+  public void sync() throws IOException {
+    locked.sync();
+  }
+
+  @Override
+  public void close() {
+    locked.close();
+  }
+}
