@@ -22,7 +22,7 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
-import io.election.framework.calls.internal.ExclusiveNames;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CodeScheduler;
@@ -151,9 +151,7 @@ final class CdiApplication {
   /** O13: notes the uses of a name before any bean exists. */
   private void addUses(String written) {
     String name = expanded(written);
-    found
-        .lastingUse(written)
-        .ifPresent(place -> application.exclusiveNames().addLasting(name, place));
+    found.lastingUse(written).ifPresent(place -> application.kinds().addLasting(name, place));
     uses.values().stream()
         .flatMap(List::stream)
         .filter(use -> use.guard().name().equals(written))
@@ -163,7 +161,7 @@ final class CdiApplication {
 
   private void addGuarded(GuardedUse use) {
     application
-        .exclusiveNames()
+        .kinds()
         .addGuarded(expanded(use.guard().name()), use.guard().isExclusive(), use.description());
   }
 
@@ -435,11 +433,11 @@ final class CdiApplication {
   }
 
   private void checkLocks() {
-    ExclusiveNames locks = application.exclusiveNames();
+    NameKinds locks = application.kinds();
     RefusedMethods refusals = new RefusedMethods();
     uses.values().stream()
         .flatMap(List::stream)
-        .filter(use -> use.isScheduled() && locks.contains(expanded(use.guard().name())))
+        .filter(use -> use.isScheduled() && locks.isExclusive(expanded(use.guard().name())))
         // Making the guard declares its jobs.
         .forEach(use -> refusals.attempt(() -> guard(use)));
     application.checkLocks(

@@ -12,7 +12,7 @@ import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.RefusedMethods;
-import io.election.framework.calls.internal.ExclusiveNames;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.WeakValues;
 import io.election.framework.jobs.CodeScheduler;
@@ -64,7 +64,7 @@ public final class ApplicationElections {
   private final Supplier<ElectionRuntime.Builder> description;
   private final ApplicationFences fences;
   private final TestEngine testEngine;
-  private final ExclusiveNames exclusive = new ExclusiveNames();
+  private final NameKinds kinds = new NameKinds();
   private final WeakValues<Election> lasting = new WeakValues<>();
 
   /** Keeps those that stand in annotations. One that only jobs in code have used may be freed. */
@@ -89,7 +89,7 @@ public final class ApplicationElections {
   /** Asks for the description of the runtime only when that is needed. */
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
     this.description = description;
-    this.testEngine = new TestEngine(description, exclusive);
+    this.testEngine = new TestEngine(description, kinds);
     this.fences =
         new ApplicationFences(
             () -> description.get().surroundings(),
@@ -102,8 +102,8 @@ public final class ApplicationElections {
   }
 
   /** Returns the uses of names. A framework adds a lock before it asks for that election. */
-  public ExclusiveNames exclusiveNames() {
-    return exclusive;
+  public NameKinds kinds() {
+    return kinds;
   }
 
   /**
@@ -117,9 +117,8 @@ public final class ApplicationElections {
       Consumer<String> entering,
       List<JobSpec> foreseen,
       RefusedMethods refusals) {
-    for (String name : exclusive.names()) {
-      List<String> conflicts =
-          exclusive.conflicts(name, CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND);
+    for (String name : kinds.annotatedLocks()) {
+      List<String> conflicts = kinds.conflicts(name, settings);
       conflicts.forEach(refusals::add);
       if (conflicts.isEmpty()) {
         refusals.attempt(() -> entering.accept(name));
@@ -134,7 +133,7 @@ public final class ApplicationElections {
   }
 
   private void requireFit(JobSpec job) {
-    if (exclusive.contains(job.election())) {
+    if (kinds.isExclusive(job.election())) {
       boolean hasStore =
           isSteered()
               || testEngine.steers(job.election())
@@ -153,7 +152,7 @@ public final class ApplicationElections {
             : Optional.of(
                 "the application has an Elections bean of its own, which grants no locks to methods; remove that bean, or let it extend FakeElections in a test");
     if (obstacle.isPresent()) {
-      throw new StartRefusedException("%s", exclusive.refusal(name, obstacle.get()));
+      throw new StartRefusedException("%s", kinds.refusal(name, obstacle.get()));
     }
   }
 
@@ -165,10 +164,8 @@ public final class ApplicationElections {
       if (runtime != null) {
         return runtime;
       }
-      made = description.get().afterDrain(this::interruptCalls).build();
+      made = description.get().kinds(kinds).afterDrain(this::interruptCalls).build();
       made.expectJobs(this::expectsJob);
-      // Before any bean has these elections. checkLocks reports a name that is refused.
-      exclusive.names().forEach(((ReenterableElections) made.elections())::makeExclusive);
       runtime = made;
       start = latestStart;
     }
@@ -200,7 +197,7 @@ public final class ApplicationElections {
    * @throws StartRefusedException if the name is exclusive, and cannot be a lock
    */
   public Election declared(Elections all, String name) {
-    if (exclusive.contains(name)) {
+    if (kinds.annotatedLocks().contains(name)) {
       makeExclusive(all, name);
     }
     if (!(all instanceof ReenterableElections reenterable)) {
@@ -216,11 +213,11 @@ public final class ApplicationElections {
 
   private WeakValues.Made<Election> follow(ReenterableElections all, String name) {
     // Evaluating it now would let old and new replicas lead different elections.
-    if (exclusive.contains(name) && KEY_IN_NAME.matcher(name).find()) {
+    if (kinds.isExclusive(name) && KEY_IN_NAME.matcher(name).find()) {
       QueuedLogger.create()
           .log(
               Level.WARNING,
-              exclusive.place(name)
+              kinds.place(name)
                   + " has one lock for all its calls, because the name '"
                   + name
                   + "' is taken literally; write ${key} for a configured value, or call Elections.runExclusively(\"account-\" + id, ...) for a lock for each key");
@@ -232,7 +229,8 @@ public final class ApplicationElections {
                   + name
                   + "' is taken literally; only ${key} and ${key:default} are expanded");
     }
-    RestartableElection election = new RestartableElection(Container.NONE);
+    RestartableElection election =
+        new RestartableElection(Container.NONE, () -> kinds.isExclusive(name));
     WeakReference<RestartableElection> weak = new WeakReference<>(election);
     UnaryOperator<Election> shown = UnaryOperator.identity();
     if (all instanceof TestKit.Locks fakes) {
@@ -285,7 +283,7 @@ public final class ApplicationElections {
             this::absence,
             () -> testEngine.isFakeLock(name),
             () -> existing().orElseGet(testEngine::runtime).hasParallelAsyncCalls(),
-            () -> exclusive.contains(name)));
+            () -> kinds.isExclusive(name)));
   }
 
   private Optional<Reason> absence() {

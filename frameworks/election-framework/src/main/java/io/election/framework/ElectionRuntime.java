@@ -13,6 +13,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.engine.loop.Container;
 import io.election.framework.admin.LeaderAdmin;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
@@ -25,7 +26,6 @@ import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.RepeatedLook;
 import io.election.tasks.LeaderCalls;
-import io.election.tasks.NameLock;
 import io.election.tasks.internal.GivesWay;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.JobRecords;
@@ -112,8 +112,8 @@ public final class ElectionRuntime {
     this.election = new RestartableElection(builder.container);
     this.elections =
         mode == Mode.BACKEND && builder.host != null
-            ? new RestartableBackendElections(builder.container)
-            : new RestartableElections(builder.container);
+            ? new RestartableBackendElections(builder.kinds, builder.container)
+            : new RestartableElections(builder.kinds, builder.container);
     CampaignChoice written = CampaignChoice.of(openings.settings());
     // A test has no other replica, and often calls its jobs with scheduling off.
     this.campaign =
@@ -129,9 +129,8 @@ public final class ElectionRuntime {
     this.isWithoutJobStore =
         store == JobStoreChoice.NONE
             || (store == JobStoreChoice.AUTO && (isMember || mode == Mode.CLIENT));
-    elections.defaultName = defaultName;
+    builder.kinds.configure(settings, defaultName);
     elections.staysOut = campaign == CampaignChoice.NEVER;
-    elections.isOnDemand = written == CampaignChoice.ON_DEMAND;
     elections.callWait =
         openings.settings().optional("election.call-wait", DurationFormat::parse).orElse(null);
     // Named elections need a leader among the members, whether it has work or not.
@@ -187,15 +186,6 @@ public final class ElectionRuntime {
 
   Optional<Duration> callWait() {
     return Optional.ofNullable(elections.callWait);
-  }
-
-  boolean holdsNamesOnDemand() {
-    return elections.isOnDemand;
-  }
-
-  boolean hasLastingLeader(String name) {
-    return !elections.awaitsLock(name)
-        && elections.ifEntered(name).filter(named -> NameLock.onDemand(named) == null).isPresent();
   }
 
   boolean awaitsLock(String name) {
@@ -273,7 +263,7 @@ public final class ElectionRuntime {
    * @throws StartRefusedException as {@link #start} does
    */
   public void startLocks() {
-    if (!isMember || elections.hasLockedMethods()) {
+    if (!isMember || elections.kinds.hasLocks()) {
       finishEarlierStop();
       openLocks();
     }
@@ -532,6 +522,7 @@ public final class ElectionRuntime {
     private boolean mayBeInMemory = true;
     private Container container = Container.NONE;
     private ClassLoader loader = ElectionRuntime.class.getClassLoader();
+    private NameKinds kinds = new NameKinds();
     private Runnable afterDrain = () -> {};
     private LeaderCalls otherWork = new LeaderCalls();
     private @Nullable NodeHost host;
@@ -584,6 +575,11 @@ public final class ElectionRuntime {
      */
     public Builder otherWork(LeaderCalls running) {
       this.otherWork = running;
+      return this;
+    }
+
+    Builder kinds(NameKinds shared) {
+      this.kinds = shared;
       return this;
     }
 

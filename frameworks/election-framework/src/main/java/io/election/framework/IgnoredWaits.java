@@ -2,7 +2,7 @@ package io.election.framework;
 
 import io.election.api.WaitAtMost;
 import io.election.api.log.QueuedLogger;
-import io.election.member.keys.CampaignChoice;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.member.keys.Settings;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
@@ -29,18 +29,16 @@ public record IgnoredWaits(ApplicationElections application, Settings settings) 
   private Optional<String> problem(String name) {
     if (name.isEmpty()) {
       return Optional.of("its @LeaderOnly has no name; write @Exclusive(\"billing\")");
-    } else if (application.exclusiveNames().contains(name)) {
+    } else if (application.kinds().isExclusive(name)) {
       return Optional.empty();
-    } else if (CampaignChoice.of(settings) != CampaignChoice.ON_DEMAND) {
+    } else if (!NameKinds.isOnDemand(settings)) {
       return Optional.of(name + " has a lasting leader; make its methods @Exclusive");
     }
-    return application
-        .existing()
-        .filter(runtime -> runtime.hasLastingLeader(name))
-        .map(
-            runtime ->
-                "the application also uses "
-                    + name
-                    + " as an election with a lasting leader; give the lock a name of its own");
+    return application.kinds().of(name) == NameKinds.Kind.LASTING
+        ? Optional.of(
+            "the application also uses "
+                + name
+                + " as an election with a lasting leader; give the lock a name of its own")
+        : Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.lease.BackendElections;
 import io.election.engine.loop.Container;
+import io.election.framework.calls.internal.NameKinds;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -12,8 +13,8 @@ final class RestartableBackendElections extends RestartableElections implements 
 
   private volatile Optional<BackendElections> server = Optional.empty();
 
-  RestartableBackendElections(Container container) {
-    super(container);
+  RestartableBackendElections(NameKinds kinds, Container container) {
+    super(kinds, container);
   }
 
   @Override

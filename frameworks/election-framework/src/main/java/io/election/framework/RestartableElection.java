@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   final List<Obstacle> obstacles = new CopyOnWriteArrayList<>();
 
   /** Whether its name never gets a lasting leader (rule O13). */
-  volatile boolean isExclusive;
+  private final BooleanSupplier isExclusive;
 
   private final Container container;
 
@@ -63,7 +64,12 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   private volatile boolean isAsked;
 
   RestartableElection(Container container) {
+    this(container, () -> false);
+  }
+
+  RestartableElection(Container container, BooleanSupplier isExclusive) {
     this.container = container;
+    this.isExclusive = isExclusive;
   }
 
   void attach(Election started) {
@@ -134,7 +140,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
 
   @Override
   public boolean isExclusive() {
-    return isExclusive || NameLock.isExclusive(real);
+    return isExclusive.getAsBoolean() || NameLock.isExclusive(real);
   }
 
   @Override

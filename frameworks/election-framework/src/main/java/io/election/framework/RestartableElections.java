@@ -14,6 +14,8 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
+import io.election.framework.calls.internal.NameKinds;
+import io.election.framework.calls.internal.NameKinds.Kind;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.NameLock;
 import io.election.tasks.internal.JobDriver;
@@ -49,12 +51,6 @@ class RestartableElections implements Elections, ReenterableElections {
   /** Whether names are only watched, and no group is joined. */
   volatile boolean staysOut;
 
-  /** Whether the names of annotations are held on demand. */
-  volatile boolean isOnDemand;
-
-  /** The name of the application, which no lock may have. */
-  volatile String defaultName = "";
-
   /** The wait of a call that states none; null for the usual one. */
   volatile @Nullable Duration callWait;
 
@@ -67,13 +63,13 @@ class RestartableElections implements Elections, ReenterableElections {
   /** Runs after a name or a group was entered or left. */
   volatile Runnable onChange = () -> {};
 
+  final NameKinds kinds;
+
   private final Container container;
 
   // Guarded by this.
   private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
   private final Map<String, RestartableElection> watched = new HashMap<>();
-  private final Set<String> demanded = new HashSet<>();
-  private final Set<String> exclusive = new HashSet<>();
   private final Set<String> warnedOfOverlap = new HashSet<>();
   private final Map<String, RestartableElection> pinned = new HashMap<>();
   private final Map<String, List<Consumer<Election>>> followers = new HashMap<>();
@@ -90,7 +86,8 @@ class RestartableElections implements Elections, ReenterableElections {
   private boolean hasRunExclusively;
   private boolean hasStopped;
 
-  RestartableElections(Container container) {
+  RestartableElections(NameKinds kinds, Container container) {
+    this.kinds = kinds;
     this.container = container;
   }
 
@@ -107,7 +104,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private void attachIfLock(String name, RestartableElection election) {
-    if (locks != null && demanded.contains(name) && !staysOut) {
+    if (locks != null && kinds.isLock(name) && !staysOut) {
       election.attach(enter(locks.get(), name));
       attachedEarly.add(name);
     }
@@ -133,7 +130,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private Election enter(Elections started, String name) {
-    if (demanded.contains(name) && !staysOut) {
+    if (kinds.isLock(name) && !staysOut) {
       return prepared(started).onDemand(name);
     }
     return staysOut
@@ -154,39 +151,16 @@ class RestartableElections implements Elections, ReenterableElections {
 
   /** Returns whether the application holds names on demand, or has the key for that. */
   synchronized boolean usesLocks() {
-    return hasLockedMethods() || hasRunExclusively;
-  }
-
-  /** Returns whether an annotation may stand for a lock. */
-  synchronized boolean hasLockedMethods() {
-    return isOnDemand || !exclusive.isEmpty();
+    return kinds.hasLocks() || hasRunExclusively;
   }
 
   @Override
-  public synchronized Optional<String> makeExclusive(String name) {
-    RestartableElection known = entered.get(name);
-    if (name.equals(defaultName)) {
-      return Optional.of(
-          name
-              + " is the name of the application and of its default election; give the lock another name");
-    } else if (known != null && (!demanded.contains(name) || isKept(known))) {
-      return Optional.of(
-          "the application has already entered "
-              + name
-              + " as an election with a lasting leader; give the lock a name of its own, or use Elections.watch to see its holder");
-    }
-    if (exclusive.add(name) && known != null) {
-      known.isExclusive = true;
-    }
-    return Optional.empty();
-  }
-
-  private static boolean isKept(Election election) {
-    return NameLock.of(election) != null && NameLock.onDemand(election) == null;
+  public Optional<String> makeExclusive(String name) {
+    return kinds.makeExclusive(name);
   }
 
   synchronized boolean awaitsLock(String name) {
-    return locks == null && demanded.contains(name);
+    return locks == null && kinds.isLock(name);
   }
 
   /** Enters no further election before the next start, and returns the entered and watched ones. */
@@ -198,7 +172,8 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized RestartableElection election(String name) {
-    if (exclusive.contains(name)) {
+    Kind former = kinds.makeLasting(ElectionName.check(name));
+    if (former == Kind.EXCLUSIVE) {
       String refusal =
           "election(\""
               + name
@@ -208,7 +183,7 @@ class RestartableElections implements Elections, ReenterableElections {
       QueuedLogger.create().log(Level.ERROR, refusal);
       throw new IllegalStateException(refusal);
     }
-    if (demanded.remove(name)) {
+    if (former == Kind.ON_DEMAND) {
       if (followers.containsKey(name) && entered.containsKey(name)) {
         QueuedLogger.create()
             .log(
@@ -247,18 +222,19 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private RestartableElection declare(String name) {
-    if ((isOnDemand || exclusive.contains(name)) && !entered.containsKey(name)) {
-      demanded.add(name);
+    if (!entered.containsKey(ElectionName.check(name))) {
+      kinds.enter(name);
     }
     return open(name);
   }
 
   private RestartableElection open(String name) {
-    RestartableElection election = entered.get(ElectionName.check(name));
+    RestartableElection election = entered.get(name);
     if (election == null) {
-      election = pinned.getOrDefault(name, new RestartableElection(container));
+      election =
+          pinned.getOrDefault(
+              name, new RestartableElection(container, () -> kinds.isExclusive(name)));
       election.forgetWork();
-      election.isExclusive = exclusive.contains(name);
       if (real != null) {
         election.attach(enter(real.get(), name));
       } else {
@@ -284,10 +260,6 @@ class RestartableElections implements Elections, ReenterableElections {
     return entered.entrySet().stream()
         .limit(most)
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
-  }
-
-  synchronized boolean isDemanded(String name) {
-    return demanded.contains(name);
   }
 
   synchronized List<String> names() {
@@ -316,8 +288,8 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private void forgetIfUnused(String name) {
-    if (!entered.containsKey(name) && !followers.containsKey(name) && !pinned.containsKey(name)) {
-      demanded.remove(name);
+    if (!entered.containsKey(name)) {
+      kinds.leave(name, followers.containsKey(name) || pinned.containsKey(name));
     }
   }
 
@@ -331,7 +303,7 @@ class RestartableElections implements Elections, ReenterableElections {
   @Override
   public synchronized void leave(String name) {
     // O13: election(name) is refused, so nothing could enter this lock again.
-    if (exclusive.contains(name)) {
+    if (kinds.isExclusive(name)) {
       return;
     }
     List<RestartableElection> left =
@@ -404,9 +376,8 @@ class RestartableElections implements Elections, ReenterableElections {
    */
   private void warnOfOverlap(String name) {
     if (followers.containsKey(name)
-        && entered.containsKey(name)
-        && !isOnDemand
-        && !exclusive.contains(name)
+        && kinds.of(name) == Kind.LASTING
+        && !kinds.isOnDemand()
         && warnedOfOverlap.size() < MOST_WARNINGS
         && warnedOfOverlap.add(name)) {
       QueuedLogger.create()

@@ -3,7 +3,7 @@ package io.election.framework;
 import io.election.api.Election;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
-import io.election.member.keys.CampaignChoice;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.member.keys.Settings;
 import io.election.tasks.NameLock;
 import io.election.tasks.internal.JobTimer;
@@ -34,7 +34,7 @@ final class SchedulerMark implements JobTimer.Marks {
 
   /** Returns null for a name that is held on demand: a short call would end before its mark. */
   static @Nullable SchedulerMark of(String name, Election election, Settings settings) {
-    boolean isOnDemand = !name.isEmpty() && CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND;
+    boolean isOnDemand = !name.isEmpty() && NameKinds.isOnDemand(settings);
     return isOnDemand || NameLock.isExclusive(election) ? null : new SchedulerMark(name, election);
   }
 

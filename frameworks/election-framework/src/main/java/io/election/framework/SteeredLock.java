@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lock returns the election of that lock; empty while the fake decides
  */
-record SteeredLock(Election fake, Supplier<Optional<Election>> lock, BooleanSupplier exclusive)
+record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
     implements Election, LeaderCalls.Awaited, QuietElection {
 
   private Election deciding() {
@@ -65,11 +64,6 @@ record SteeredLock(Election fake, Supplier<Optional<Election>> lock, BooleanSupp
   @Override
   public @Nullable NameLock nameLock() {
     return NameLock.of(deciding());
-  }
-
-  @Override
-  public boolean isExclusive() {
-    return exclusive.getAsBoolean();
   }
 
   /** Asks both elections, since the test can occupy a free lock during the wait. */

@@ -4,7 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
-import io.election.framework.calls.internal.ExclusiveNames;
+import io.election.framework.calls.internal.NameKinds;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +23,7 @@ final class TestEngine {
   volatile TestKit.@Nullable Scheduler scheduler;
 
   private final Supplier<ElectionRuntime.Builder> description;
-  private final ExclusiveNames exclusive;
+  private final NameKinds kinds;
   private final Map<String, SteeredLock> names = new ConcurrentHashMap<>();
   private final Map<String, Election> locks = new ConcurrentHashMap<>();
   private volatile @Nullable ElectionRuntime runtime;
@@ -32,15 +32,15 @@ final class TestEngine {
   // Guarded by this.
   private boolean hasStopped;
 
-  TestEngine(Supplier<ElectionRuntime.Builder> description, ExclusiveNames exclusive) {
-    this.exclusive = exclusive;
+  TestEngine(Supplier<ElectionRuntime.Builder> description, NameKinds kinds) {
+    this.kinds = kinds;
     this.description = description;
   }
 
   ElectionRuntime runtime() {
     ElectionRuntime known = runtime;
     // Not under the lock: the description asks the framework for beans.
-    return known != null ? known : open(description.get().behindFakes());
+    return known != null ? known : open(description.get().behindFakes().kinds(kinds));
   }
 
   private synchronized ElectionRuntime open(ElectionRuntime.Builder builder) {
@@ -57,12 +57,10 @@ final class TestEngine {
 
   /** Returns the election for the guarded methods and jobs of a fake's name. */
   Election steered(TestKit.Locks fakes, String name, Election fake) {
-    isLock = each -> scheduler != null || fakes.isLock(each) || exclusive.contains(each);
+    isLock = each -> scheduler != null || fakes.isLock(each) || kinds.isExclusive(each);
     SteeredLock steered =
         new SteeredLock(
-            fake,
-            () -> isLock.test(name) && isFree(name, fake) ? lock(name) : Optional.empty(),
-            () -> exclusive.contains(name));
+            fake, () -> isLock.test(name) && isFree(name, fake) ? lock(name) : Optional.empty());
     names.put(name, steered);
     fakes.grantLocksBy(this::granting);
     return steered;
@@ -70,7 +68,7 @@ final class TestEngine {
 
   /** An exclusive name is a lock even if the test lets this replica lead it. */
   private boolean isFree(String name, Election fake) {
-    return fake.leader().isEmpty() || (exclusive.contains(name) && fake.isLeader());
+    return fake.leader().isEmpty() || (kinds.isExclusive(name) && fake.isLeader());
   }
 
   /** Returns whether a fake decides about this name. */
@@ -86,13 +84,12 @@ final class TestEngine {
   /** Not {@code computeIfAbsent}: opening the runtime may ask for another name. */
   private Optional<Election> lock(String name) {
     Election lock = locks.get(name);
-    if (lock == null && (exclusive.contains(name) || runtime().holdsNamesOnDemand())) {
+    if (lock == null) {
       ReenterableElections engine = (ReenterableElections) runtime().elections();
-      if (exclusive.contains(name)) {
-        engine.makeExclusive(name);
+      if (kinds.isExclusive(name) || kinds.isOnDemand()) {
+        lock = engine.pin(name);
+        locks.put(name, lock);
       }
-      lock = engine.pin(name);
-      locks.put(name, lock);
     }
     return Optional.ofNullable(lock);
   }

@@ -79,7 +79,7 @@ public final class UsedElections {
           !Candidacy.isIdle(unnamed)
               || named
                   .ifEntered(defaultName)
-                  .filter(same -> !named.isDemanded(defaultName))
+                  .filter(same -> !named.kinds.isLock(defaultName))
                   .isPresent()
               || (first.isEmpty() && named.groups().isEmpty() && !named.usesLocks());
       if (isUsed != hasDefault) {

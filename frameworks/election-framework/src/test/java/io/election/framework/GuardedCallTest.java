@@ -10,6 +10,7 @@ import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.member.keys.KeySource;
 import io.election.tasks.CallNesting;
 import io.election.tasks.GuardedCall;
@@ -176,7 +177,7 @@ class GuardedCallTest {
     FakeElections server = new FakeElections();
     List<Election> entries = new ArrayList<>();
     server.follow("billing", entries::add);
-    RestartableElections elections = new RestartableElections(Container.NONE);
+    RestartableElections elections = new RestartableElections(new NameKinds(), Container.NONE);
     elections.attach(() -> server);
     elections.pin("billing");
     elections.leave("billing");

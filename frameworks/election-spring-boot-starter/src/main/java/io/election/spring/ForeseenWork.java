@@ -6,7 +6,7 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.RefusedMethods;
-import io.election.framework.calls.internal.ExclusiveNames;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.member.keys.CampaignChoice;
 import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.schedule.JobSchedule;
@@ -91,12 +91,12 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
 
   private void checkLocks(
       ApplicationElections application, List<Use> all, RefusedMethods refusals) {
-    ExclusiveNames names = application.exclusiveNames();
+    NameKinds names = application.kinds();
     all.forEach(use -> names.addGuarded(use.election(), use.isExclusive(), use.description()));
     GuardedMethods methods = beans.getBean(GuardedMethods.class);
     List<JobSpec> jobs =
         all.stream()
-            .filter(use -> names.contains(use.election()) && isJob(use) && isSchedulingOn())
+            .filter(use -> names.isExclusive(use.election()) && isJob(use) && isSchedulingOn())
             .flatMap(
                 use ->
                     schedules(use)

@@ -12,10 +12,10 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.JobDeclaration;
-import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.schedule.JobSchedule;
@@ -293,7 +293,7 @@ final class GuardedMethods {
   private boolean isLock(GuardAnnotation annotation) {
     try {
       return annotation.isExclusive()
-          || (CampaignChoice.of(settings()) == CampaignChoice.ON_DEMAND
+          || (NameKinds.isOnDemand(settings())
               && !NameTemplate.expand(annotation.name(), this::key).isEmpty());
     } catch (IllegalArgumentException unusable) {
       // The check of the name reports it.

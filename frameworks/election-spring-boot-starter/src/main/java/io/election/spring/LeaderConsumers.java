@@ -7,7 +7,7 @@ import io.election.api.thread.DaemonThreads;
 import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
 import io.election.framework.calls.RefusedMethods;
-import io.election.framework.calls.internal.ExclusiveNames;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.GuardedMethods.Use;
@@ -291,8 +291,8 @@ final class LeaderConsumers
   }
 
   private void refuseLock(Use use) {
-    ExclusiveNames locks = context.getBean(RuntimeHolder.class).application().exclusiveNames();
-    if (use.isExclusive() || locks.contains(use.election())) {
+    NameKinds locks = context.getBean(RuntimeHolder.class).application().kinds();
+    if (use.isExclusive() || locks.isExclusive(use.election())) {
       throw new StartRefusedException("%s", MessageRules.refusalOfLock(use.bean(), use.method()));
     }
   }

@@ -76,7 +76,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
   /** Returns the election that guards a method. A named one is entered. */
   Election election(Use use) {
-    application().exclusiveNames().addGuarded(use.election(), use.isExclusive(), use.description());
+    application().kinds().addGuarded(use.election(), use.isExclusive(), use.description());
     try {
       return election(use.election());
     } catch (NoUniqueBeanDefinitionException several) {

@@ -16,7 +16,7 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
-import io.election.framework.calls.internal.ExclusiveNames;
+import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
 import io.election.framework.internal.GuardAnnotation;
@@ -88,7 +88,7 @@ public class ElectionBeans {
 
   /** O13: notes the locks before any bean can enter their names. */
   private void addNames(NameUses uses) {
-    ExclusiveNames names = application.exclusiveNames();
+    NameKinds names = application.kinds();
     if (!uses.exclusive().isEmpty()) {
       expanding(uses.exclusive(), (name, place) -> names.addGuarded(name, true, place));
       expanding(uses.leaderOnly(), (name, place) -> names.addGuarded(name, false, place));
@@ -154,7 +154,7 @@ public class ElectionBeans {
     String written = annotation.name();
     // The build has not seen the annotations of a library without an index.
     application
-        .exclusiveNames()
+        .kinds()
         .addGuarded(
             name(written),
             annotation.isExclusive(),
