@@ -43,7 +43,16 @@ public final class DirectCall {
   public static boolean run(
       Election election, String description, @Nullable Duration wait, Runnable task) {
     NameLock lock = Objects.requireNonNull(NameLock.of(election));
-    GuardedCall call = request(lock, election, description, wait, null).await();
+    return runTask(request(lock, election, description, wait, null).await(), task);
+  }
+
+  /** Names an exclusive task in messages. */
+  public static String describeTask(String name) {
+    return "the exclusive task of " + name;
+  }
+
+  /** Runs an exclusive task in a call that has been decided. Returns false if its name is busy. */
+  public static boolean runTask(GuardedCall call, Runnable task) {
     return call.leads()
         ? call.execute(GuardedCall.Work.of(task))
         : call.endAfter(() -> CallDenial.answerToTask(call), false);
@@ -61,6 +70,9 @@ public final class DirectCall {
       String description,
       @Nullable Duration wait,
       @Nullable Object context) {
+    if (wait != null && wait.isNegative()) {
+      throw new IllegalArgumentException("the wait for " + lock.name + " must not be negative");
+    }
     CallRequest request = new CallRequest(lock, election, description, wait);
     request.isLateBody = context instanceof GuardedCall;
     GuardedCall inner = CallNesting.beginInner(election, description);

@@ -15,6 +15,7 @@ import io.election.contracts.lease.RecordsInMemory;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
@@ -121,11 +122,17 @@ class DatabaseJobsTest {
       await("it leads", election::isLeader);
       var method =
           application.guard(
-              Runnable.class.getMethod("run"),
-              OnFollower.SKIP,
-              "",
-              election,
-              new LeaderOnlyRules());
+              new GuardDeclaration(
+                  Runnable.class,
+                  Runnable.class.getMethod("run"),
+                  "",
+                  OnFollower.SKIP,
+                  false,
+                  false,
+                  null,
+                  new LeaderOnlyRules()),
+              () -> election,
+              () -> (resources, database) -> Optional.empty());
       Optional<GuardedCall> call = job.fire(due, null).flatMap(firing -> firing.awaitClaim("job"));
       return call.isPresent() && method.call(call.get(), () -> "ran") != null;
     }

@@ -375,7 +375,7 @@ class RecordedJobsTest {
     calls.awaitExactly("Stack#run");
     assertThat(calls.notes)
         .hasSizeLessThanOrEqualTo(12)
-        .filteredOn(frame -> frame.contains("LeaderOnlyMethod.call"))
+        .filteredOn(frame -> frame.contains("GuardedMethod.call"))
         .hasSize(1);
   }
 

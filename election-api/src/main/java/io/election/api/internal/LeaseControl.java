@@ -31,6 +31,13 @@ public interface LeaseControl {
   /** Returns the election of a name, in which the client campaigns only while it has work. */
   Election onDemand(String name);
 
+  /**
+   * Opens the lock of a name for one call, even if the name has a lasting leader.
+   *
+   * @throws IllegalArgumentException if no election can have that name
+   */
+  OpenLock open(String name);
+
   /** Sets what prepares the election of each name that becomes a lock. It must not block. */
   void prepareLocks(BiConsumer<String, Election> preparation);
 

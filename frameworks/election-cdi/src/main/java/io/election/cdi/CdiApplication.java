@@ -8,7 +8,6 @@ import io.election.api.JobOptions;
 import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
 import io.election.api.Registration;
-import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.TestKit;
 import io.election.api.log.LogQueue;
@@ -18,12 +17,14 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.IgnoredWaits;
-import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobDeclaration;
@@ -156,13 +157,9 @@ final class CdiApplication {
         .flatMap(List::stream)
         .filter(use -> use.guard().name().equals(written))
         .sorted(Comparator.comparing(GuardedUse::description))
-        .forEach(this::addGuarded);
-  }
-
-  private void addGuarded(GuardedUse use) {
-    application
-        .kinds()
-        .addGuarded(expanded(use.guard().name()), use.guard().isExclusive(), use.description());
+        .forEach(
+            use ->
+                application.kinds().addGuarded(name, use.guard().isExclusive(), use.description()));
   }
 
   private JobSpec declaration(
@@ -278,31 +275,21 @@ final class CdiApplication {
     String id = use.bean().getName() + " " + use.method();
     MethodGuard guard = guardsByMethod.get(id);
     if (guard == null) {
-      // A servlet is not discovered, so its lock may be new.
-      addGuarded(use);
       String written = use.guard().name();
-      Election election = election(written);
-      LeaderOnlyMethod method =
-          application.guard(
+      GuardDeclaration declared =
+          GuardDeclaration.read(
+              use.bean(),
               use.method(),
-              use.onFollower(),
-              expanded(written),
-              election,
+              new GuardAnnotation(expanded(written), use.onFollower(), use.guard().isExclusive()),
+              use.annotated()::getAnnotation,
               CdiRules.SHARED,
-              LeaderOnlyMethod.waitOf(
-                  use.description(),
-                  use.annotated().getAnnotation(WaitAtMost.class),
-                  key -> Optional.ofNullable(keys.value(key))));
-      if (use.annotated().isAnnotationPresent(Fenced.class)) {
-        method.wrap(
-            application
-                .fences()
-                .around(
-                    use.method(),
-                    expanded(written),
-                    CdiRules.SHARED,
-                    found.fences.hooking(use, Settings.unchecked(keys))));
-      }
+              this::key);
+      GuardedMethod method =
+          application.guard(
+              declared,
+              () -> election(written),
+              () -> found.fences.hooking(use, Settings.unchecked(keys)));
+      Election election = method.election();
       if (use.isOfEjb()) {
         // No interceptor can tell its own transaction from that of its caller.
         container.outerTransactions.exempt(method.description());

@@ -2,7 +2,7 @@ package io.election.cdi;
 
 import io.election.api.Election;
 import io.election.api.log.QueuedLogger;
-import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.NameLock;
@@ -27,7 +27,7 @@ final class MethodGuard {
 
   private final GuardedUse use;
   private final Election election;
-  private final LeaderOnlyMethod method;
+  private final GuardedMethod method;
   private final boolean hasRunAt;
   private final boolean isEjb;
   private final Optional<JobSchedule.Cron> runAt;
@@ -48,7 +48,7 @@ final class MethodGuard {
   MethodGuard(
       GuardedUse use,
       Election election,
-      LeaderOnlyMethod method,
+      GuardedMethod method,
       BiFunction<Integer, JobSchedule, ServerJob> jobs) {
     this.use = use;
     this.election = election;

@@ -4,7 +4,7 @@ import io.election.api.Election;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.log.QueuedLogger;
-import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.jobs.JobGuards;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.internal.Firing;
@@ -104,7 +104,7 @@ final class ServerJob implements JobTimer {
 
   /** Several timers may share this job, which takes one claim at a time. */
   synchronized Optional<GuardedCall> claim(
-      Instant due, @Nullable Instant next, LeaderOnlyMethod guard) {
+      Instant due, @Nullable Instant next, GuardedMethod guard) {
     return job.fire(due, next).flatMap(firing -> firing.awaitClaim(guard.description()));
   }
 
@@ -141,7 +141,7 @@ final class ServerJob implements JobTimer {
     return Thread.currentThread().equals(demanding);
   }
 
-  Optional<GuardedCall> claimOnDemand(boolean isCancelled, LeaderOnlyMethod guard) {
+  Optional<GuardedCall> claimOnDemand(boolean isCancelled, GuardedMethod guard) {
     demanding = null;
     hasWarned = false;
     hasArrived = true;

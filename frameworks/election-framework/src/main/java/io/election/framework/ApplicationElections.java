@@ -2,19 +2,19 @@ package io.election.framework;
 
 import io.election.api.Election;
 import io.election.api.Elections;
-import io.election.api.LeaderOnly.OnFollower;
-import io.election.api.NotLeaderException.Reason;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
 import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardedMethod;
+import io.election.framework.calls.internal.Locks;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.WeakValues;
+import io.election.framework.internal.fakes.FakeNames;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.JobThreadsKey;
@@ -32,8 +32,6 @@ import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
-import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -64,6 +62,8 @@ public final class ApplicationElections {
   private final Supplier<ElectionRuntime.Builder> description;
   private final ApplicationFences fences;
   private final TestEngine testEngine;
+  private final FakeNames fakes;
+  private final Locks locks;
   private final NameKinds kinds = new NameKinds();
   private final WeakValues<Election> lasting = new WeakValues<>();
 
@@ -80,8 +80,6 @@ public final class ApplicationElections {
   private final Set<Election> guarding =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  private volatile boolean isStopping;
-
   // Guarded by this.
   private @Nullable ElectionRuntime runtime;
   private Consumer<ElectionRuntime> latestStart = made -> {};
@@ -90,6 +88,8 @@ public final class ApplicationElections {
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
     this.description = description;
     this.testEngine = new TestEngine(description, kinds);
+    this.fakes = testEngine.names;
+    this.locks = new Locks(kinds, fakes);
     this.fences =
         new ApplicationFences(
             () -> description.get().surroundings(),
@@ -136,7 +136,7 @@ public final class ApplicationElections {
     if (kinds.isExclusive(job.election())) {
       boolean hasStore =
           isSteered()
-              || testEngine.steers(job.election())
+              || fakes.steers(job.election())
               || existing().filter(ElectionRuntime::locksLackJobStore).isEmpty();
       Optional<String> unfit = JobMachine.unfitForLock(job, hasStore);
       if (unfit.isPresent()) {
@@ -164,7 +164,7 @@ public final class ApplicationElections {
       if (runtime != null) {
         return runtime;
       }
-      made = description.get().kinds(kinds).afterDrain(this::interruptCalls).build();
+      made = description.get().locks(locks).afterDrain(this::interruptCalls).build();
       made.expectJobs(this::expectsJob);
       runtime = made;
       start = latestStart;
@@ -233,9 +233,9 @@ public final class ApplicationElections {
         new RestartableElection(Container.NONE, () -> kinds.isExclusive(name));
     WeakReference<RestartableElection> weak = new WeakReference<>(election);
     UnaryOperator<Election> shown = UnaryOperator.identity();
-    if (all instanceof TestKit.Locks fakes) {
+    if (all instanceof TestKit.Locks ofTest) {
       fences.serveTest();
-      shown = fake -> testEngine.steered(fakes, name, fake);
+      shown = fake -> fakes.steered(ofTest, name, fake);
     }
     Consumer<Election> follower = attaching(weak, shown);
     all.follow(name, follower);
@@ -249,49 +249,30 @@ public final class ApplicationElections {
   }
 
   /**
-   * Guards a method that has passed the rules. A stop interrupts its calls after the drain.
+   * Builds the guard of a method that has passed the rules. It remembers what it has logged, so a
+   * framework keeps one for each method of a bean class. A stop interrupts its calls after the
+   * drain.
    *
-   * @param name the expanded name of the election, for messages; empty for the default election
+   * @param entering returns the method's election; a named one by way of {@link #declared}
+   * @param hooking is asked only if the method is fenced
+   * @throws StartRefusedException if its name cannot be a lock, or it cannot be fenced
    */
-  public LeaderOnlyMethod guard(
-      Method method, OnFollower onFollower, String name, Election election, LeaderOnlyRules rules) {
-    return guard(method, onFollower, name, election, rules, null);
-  }
-
-  /** The same with the method's own wait, or null for that of the application. */
-  public LeaderOnlyMethod guard(
-      Method method,
-      OnFollower onFollower,
-      String name,
-      Election election,
-      LeaderOnlyRules rules,
-      @Nullable Duration wait) {
+  public GuardedMethod guard(
+      GuardDeclaration method,
+      Supplier<Election> entering,
+      Supplier<ApplicationFences.Hooking> hooking) {
+    // The start does not see every class, such as a servlet or a library without an index.
+    kinds.add(method);
+    Election election = entering.get();
     guarding.add(election);
     if (election instanceof TestKit) {
       fences.serveTest();
     }
-    Optional<ElectionRuntime> ours = name.isEmpty() ? Optional.empty() : existing();
-    return new LeaderOnlyMethod(
-        method,
-        onFollower,
-        name,
-        election,
-        rules,
-        new LeaderOnlyMethod.OnDemand(
-            wait != null ? wait : ours.flatMap(ElectionRuntime::callWait).orElse(null),
-            () -> ours.filter(made -> made.awaitsLock(name)).isPresent(),
-            this::absence,
-            () -> testEngine.isFakeLock(name),
-            () -> existing().orElseGet(testEngine::runtime).hasParallelAsyncCalls(),
-            () -> kinds.isExclusive(name)));
-  }
-
-  private Optional<Reason> absence() {
-    return isStopping
-        ? Optional.of(Reason.STOPPING)
-        : existing()
-            .filter(made -> made.campaign() == CampaignChoice.NEVER)
-            .map(made -> Reason.FOLLOWER);
+    GuardedMethod.Around fence =
+        method.isFenced()
+            ? fences.around(method.method(), method.election(), method.rules(), hooking.get())
+            : (call, body) -> body.call();
+    return new GuardedMethod(method, election, locks, fence);
   }
 
   /** O1: makes the calls of a name respect the runs of a job that is not declared yet. */
@@ -331,11 +312,11 @@ public final class ApplicationElections {
   /** Leaves all firings to a test's fake. To be called before {@link #jobs}. */
   public void steerBy(TestKit.Scheduler fake) {
     fences.serveTest();
-    testEngine.scheduler = fake;
+    fakes.steerBy(fake);
   }
 
   private boolean isSteered() {
-    return testEngine.scheduler != null;
+    return fakes.scheduler().isPresent();
   }
 
   /**
@@ -390,7 +371,8 @@ public final class ApplicationElections {
             this::jobRecords,
             this::requireFit);
     schedulers.add(scheduler);
-    Optional.ofNullable(testEngine.scheduler)
+    fakes
+        .scheduler()
         .ifPresent(fake -> fake.steer(scheduler, new StagedFirings(jobs, admin())::fire));
     return scheduler;
   }
@@ -427,7 +409,7 @@ public final class ApplicationElections {
   }
 
   private void start(Consumer<ElectionRuntime> start) {
-    isStopping = false;
+    locks.setStopping(false);
     testEngine.start();
     setStart(start).ifPresent(start);
   }
@@ -466,7 +448,7 @@ public final class ApplicationElections {
 
   private Optional<ElectionRuntime> setStopped(Consumer<ElectionRuntime> lateStart) {
     schedulers.forEach(CodeScheduler::warnOfUnaskedExit);
-    isStopping = true;
+    locks.setStopping(true);
     return setStart(lateStart);
   }
 

@@ -1,6 +1,5 @@
 package io.election.framework;
 
-import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -13,6 +12,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.engine.loop.Container;
 import io.election.framework.admin.LeaderAdmin;
+import io.election.framework.calls.internal.Locks;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
@@ -62,7 +62,7 @@ public final class ElectionRuntime {
   private final boolean keepsHistory;
   private final Duration drainTimeout;
   private final Duration cancelledCallTime;
-  private final boolean hasParallelAsyncCalls;
+  private final Locks locks;
   private final String defaultName;
   private final CampaignChoice campaign;
   private final boolean isMember;
@@ -103,7 +103,7 @@ public final class ElectionRuntime {
     this.keepsHistory = openings.settings().flag("election.schedule.history");
     this.drainTimeout = openings.settings().drainTimeout();
     this.cancelledCallTime = openings.settings().cancelledCallTime();
-    this.hasParallelAsyncCalls = openings.settings().flag("election.parallel-async-calls");
+    this.locks = builder.locks;
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
@@ -112,8 +112,8 @@ public final class ElectionRuntime {
     this.election = new RestartableElection(builder.container);
     this.elections =
         mode == Mode.BACKEND && builder.host != null
-            ? new RestartableBackendElections(builder.kinds, builder.container)
-            : new RestartableElections(builder.kinds, builder.container);
+            ? new RestartableBackendElections(locks, builder.container)
+            : new RestartableElections(locks, builder.container);
     CampaignChoice written = CampaignChoice.of(openings.settings());
     // A test has no other replica, and often calls its jobs with scheduling off.
     this.campaign =
@@ -129,10 +129,8 @@ public final class ElectionRuntime {
     this.isWithoutJobStore =
         store == JobStoreChoice.NONE
             || (store == JobStoreChoice.AUTO && (isMember || mode == Mode.CLIENT));
-    builder.kinds.configure(settings, defaultName);
+    locks.configure(settings, defaultName);
     elections.staysOut = campaign == CampaignChoice.NEVER;
-    elections.callWait =
-        openings.settings().optional("election.call-wait", DurationFormat::parse).orElse(null);
     // Named elections need a leader among the members, whether it has work or not.
     if (isMember || campaign == CampaignChoice.ALWAYS) {
       election.candidacy.begin();
@@ -178,18 +176,6 @@ public final class ElectionRuntime {
   /** Returns {@code election.cancelled-call-time}, or its default. */
   public Duration cancelledCallTime() {
     return cancelledCallTime;
-  }
-
-  boolean hasParallelAsyncCalls() {
-    return hasParallelAsyncCalls;
-  }
-
-  Optional<Duration> callWait() {
-    return Optional.ofNullable(elections.callWait);
-  }
-
-  boolean awaitsLock(String name) {
-    return elections.awaitsLock(name);
   }
 
   void expectJobs(Predicate<String> expectsJob) {
@@ -263,7 +249,7 @@ public final class ElectionRuntime {
    * @throws StartRefusedException as {@link #start} does
    */
   public void startLocks() {
-    if (!isMember || elections.kinds.hasLocks()) {
+    if (!isMember || locks.kinds().hasLocks()) {
       finishEarlierStop();
       openLocks();
     }
@@ -365,8 +351,8 @@ public final class ElectionRuntime {
       RepeatedLook looks = new RepeatedLook("election-health-of-names", health::look);
       looks.start();
       watches.add(looks::close);
-      elections.illness = health::cause;
-      watches.add(() -> elections.illness = Optional::empty);
+      locks.refuseWhile(health::cause);
+      watches.add(() -> locks.refuseWhile(Optional::empty));
     }
   }
 
@@ -522,7 +508,7 @@ public final class ElectionRuntime {
     private boolean mayBeInMemory = true;
     private Container container = Container.NONE;
     private ClassLoader loader = ElectionRuntime.class.getClassLoader();
-    private NameKinds kinds = new NameKinds();
+    private Locks locks = new Locks(new NameKinds(), new Locks.Fakes() {});
     private Runnable afterDrain = () -> {};
     private LeaderCalls otherWork = new LeaderCalls();
     private @Nullable NodeHost host;
@@ -578,8 +564,9 @@ public final class ElectionRuntime {
       return this;
     }
 
-    Builder kinds(NameKinds shared) {
-      this.kinds = shared;
+    /** Sets the locks, which outlast a runtime whose start is refused. */
+    Builder locks(Locks shared) {
+      this.locks = shared;
       return this;
     }
 

@@ -4,7 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.lease.BackendElections;
 import io.election.engine.loop.Container;
-import io.election.framework.calls.internal.NameKinds;
+import io.election.framework.calls.internal.Locks;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,8 +13,8 @@ final class RestartableBackendElections extends RestartableElections implements 
 
   private volatile Optional<BackendElections> server = Optional.empty();
 
-  RestartableBackendElections(NameKinds kinds, Container container) {
-    super(kinds, container);
+  RestartableBackendElections(Locks entrance, Container container) {
+    super(entrance, container);
   }
 
   @Override

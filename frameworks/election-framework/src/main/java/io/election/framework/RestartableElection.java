@@ -10,6 +10,7 @@ import io.election.api.Registration;
 import io.election.api.internal.QuietElection;
 import io.election.api.internal.wait.LeaderWait;
 import io.election.engine.loop.Container;
+import io.election.framework.internal.fakes.SteeredLock;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
 import io.election.tasks.internal.GivesWay;

@@ -2,9 +2,6 @@ package io.election.framework;
 
 import io.election.api.Election;
 import io.election.api.Elections;
-import io.election.api.LeaderCall;
-import io.election.api.NotLeaderException;
-import io.election.api.NotLeaderException.Reason;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaseControl;
@@ -14,6 +11,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
+import io.election.framework.calls.internal.Locks;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.calls.internal.NameKinds.Kind;
 import io.election.framework.jobs.UnrecordedCalls;
@@ -51,12 +49,6 @@ class RestartableElections implements Elections, ReenterableElections {
   /** Whether names are only watched, and no group is joined. */
   volatile boolean staysOut;
 
-  /** The wait of a call that states none; null for the usual one. */
-  volatile @Nullable Duration callWait;
-
-  /** Says why the application cannot work (rule K16). */
-  volatile Supplier<Optional<String>> illness = Optional::empty;
-
   /** Says whether a job of a name has yet to join its lock. */
   volatile Predicate<String> expectsJob = name -> false;
 
@@ -65,6 +57,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   final NameKinds kinds;
 
+  private final Locks entrance;
   private final Container container;
 
   // Guarded by this.
@@ -86,8 +79,9 @@ class RestartableElections implements Elections, ReenterableElections {
   private boolean hasRunExclusively;
   private boolean hasStopped;
 
-  RestartableElections(NameKinds kinds, Container container) {
-    this.kinds = kinds;
+  RestartableElections(Locks entrance, Container container) {
+    this.entrance = entrance;
+    this.kinds = entrance.kinds();
     this.container = container;
   }
 
@@ -97,10 +91,15 @@ class RestartableElections implements Elections, ReenterableElections {
    * @param started is asked only if there is a name, since a member opens its client on demand
    */
   synchronized void attachLocks(Supplier<Elections> started) {
-    locks = started;
+    grantLocksBy(started);
     hasStopped = false;
     attachedEarly.clear();
     Map.copyOf(entered).forEach(this::attachIfLock);
+  }
+
+  private void grantLocksBy(Supplier<Elections> started) {
+    locks = started;
+    entrance.attach(() -> prepared(started.get()));
   }
 
   private void attachIfLock(String name, RestartableElection election) {
@@ -113,7 +112,7 @@ class RestartableElections implements Elections, ReenterableElections {
   /** Enters all elections, with the same supplier. */
   synchronized void attach(Supplier<Elections> started) {
     real = started;
-    locks = started;
+    grantLocksBy(started);
     hasStopped = false;
     for (Map.Entry<String, RestartableElection> each : Map.copyOf(entered).entrySet()) {
       // A name that has had a lasting use meanwhile is entered now, as the same election.
@@ -157,10 +156,6 @@ class RestartableElections implements Elections, ReenterableElections {
   @Override
   public Optional<String> makeExclusive(String name) {
     return kinds.makeExclusive(name);
-  }
-
-  synchronized boolean awaitsLock(String name) {
-    return locks == null && kinds.isLock(name);
   }
 
   /** Enters no further election before the next start, and returns the entered and watched ones. */
@@ -331,43 +326,20 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public boolean runExclusively(String name, Runnable task) {
-    Elections started = beforeExclusiveTask(name);
-    Duration wait = callWait;
-    return wait == null
-        ? started.runExclusively(name, task)
-        : started.runExclusively(name, wait, task);
+    return entrance.run(name, null, task, () -> noteTask(name));
   }
 
   @Override
   public boolean runExclusively(String name, Duration wait, Runnable task) {
-    return beforeExclusiveTask(name).runExclusively(name, wait, task);
+    return entrance.run(name, Objects.requireNonNull(wait, "wait"), task, () -> noteTask(name));
   }
 
-  /** Makes the checks of a guarded call, and returns the client. */
-  private synchronized Elections beforeExclusiveTask(String name) {
-    if (locks == null && !hasStopped) {
-      throw new IllegalStateException(
-          "runExclusively works only after the application has started");
-    } else if (locks == null || staysOut) {
-      throw staysOut ? refusal(name, "election.campaign=never", Reason.FOLLOWER) : stopping(name);
-    }
-    Optional<String> unfit = illness.get();
-    // An entered name has an obstacle instead, and work that has begun goes on.
-    if (unfit.isPresent() && !entered.containsKey(name) && LeaderCall.find().isEmpty()) {
-      throw refusal(name, unfit.get(), Reason.FOLLOWER);
-    }
+  private synchronized void noteTask(String name) {
     UnrecordedCalls.noteExclusive(name);
     warnOfOverlap(name);
     if (!hasRunExclusively) {
       hasRunExclusively = true;
       onChange.run();
-    }
-    try {
-      Elections started = locks.get();
-      prepared(started);
-      return started;
-    } catch (IllegalStateException closedMember) {
-      throw hasStopped ? stopping(name) : closedMember;
     }
   }
 
@@ -389,15 +361,6 @@ class RestartableElections implements Elections, ReenterableElections {
                   + name
                   + "\")");
     }
-  }
-
-  private static NotLeaderException stopping(String name) {
-    return refusal(name, "this replica is stopping", Reason.STOPPING);
-  }
-
-  private static NotLeaderException refusal(String name, String cause, Reason reason) {
-    return new NotLeaderException(
-        "the exclusive task of " + name + " does not run: " + cause, null, reason);
   }
 
   @Override

@@ -11,8 +11,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.NotLeaderException;
 import io.election.fixtures.LogLines;
 import io.election.fixtures.servers.Ports;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.member.keys.KeySource;
 import io.election.tasks.GuardedCall;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ class CallLeaseTest {
   private ApplicationElections application;
   private Election election;
 
-  private LeaderOnlyMethod start(boolean isMember, String drainTimeout) throws Exception {
+  private GuardedMethod start(boolean isMember, String drainTimeout) throws Exception {
     Map<String, String> keys = new HashMap<>(Map.of("election.drain-timeout", drainTimeout));
     if (drainTimeout.equals("1m")) {
       // R3: a test that waits for the end of a drain also waits for the lease.
@@ -57,13 +56,8 @@ class CallLeaseTest {
     return guard(election);
   }
 
-  private LeaderOnlyMethod guard(Election deciding) throws NoSuchMethodException {
-    return application.guard(
-        Runnable.class.getMethod("run"),
-        LeaderOnly.OnFollower.SKIP,
-        "",
-        deciding,
-        new LeaderOnlyRules());
+  private GuardedMethod guard(Election deciding) throws NoSuchMethodException {
+    return Guards.of(application, "", LeaderOnly.OnFollower.SKIP, deciding);
   }
 
   @AfterEach
@@ -74,9 +68,9 @@ class CallLeaseTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void innerCallsProceedDuringADrain(boolean isMember) throws Exception {
-    LeaderOnlyMethod method = start(isMember, "1m");
+    GuardedMethod method = start(isMember, "1m");
     long token = election.awaitLeadership(Duration.ofMinutes(1)).orElseThrow().term();
-    GuardedCall outer = method.begin();
+    GuardedCall outer = method.beginLater(null).join();
 
     application.beginStop();
     while (election.isLeader()) {
@@ -95,7 +89,7 @@ class CallLeaseTest {
     start(false, "1ms");
     Elections elections = application.runtime().elections();
     Election billing = application.declared(elections, "billing");
-    LeaderOnlyMethod method = guard(billing);
+    GuardedMethod method = guard(billing);
     assertThat(billing.awaitLeadership(Duration.ofMinutes(1))).isPresent();
 
     try (LogLines log = LogLines.open()) {
@@ -130,7 +124,7 @@ class CallLeaseTest {
 
   @Test
   void logsOnlyTheFirstSkippedCall() throws Exception {
-    LeaderOnlyMethod method = start(false, "1m");
+    GuardedMethod method = start(false, "1m");
     application.stop();
     try (LogLines log = LogLines.open()) {
       method.call(() -> "ran");
@@ -144,7 +138,7 @@ class CallLeaseTest {
     start(false, "2s");
     Elections elections = application.runtime().elections();
     Election billing = application.declared(elections, "billing");
-    LeaderOnlyMethod method = guard(billing);
+    GuardedMethod method = guard(billing);
     assertThat(billing.awaitLeadership(Duration.ofMinutes(1))).isPresent();
     CountDownLatch draining = new CountDownLatch(1);
     billing.subscribe(
@@ -179,7 +173,7 @@ class CallLeaseTest {
   @Test
   void deliveryDoesNotSkipCallOfAnotherElection() throws Exception {
     start(false, "1m");
-    LeaderOnlyMethod other = guard(application.runtime().elections().election("other"));
+    GuardedMethod other = guard(application.runtime().elections().election("other"));
     application.stop();
 
     assertThatThrownBy(

@@ -8,8 +8,8 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Leadership;
 import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.internal.GuardedMethod;
+import io.election.framework.calls.internal.Locks;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.member.keys.KeySource;
 import io.election.tasks.CallNesting;
@@ -43,16 +43,14 @@ class GuardedCallTest {
     return made;
   }
 
-  private static LeaderOnlyMethod leading(ApplicationElections owner, String name)
-      throws Exception {
+  private static GuardedMethod leading(ApplicationElections owner, String name) throws Exception {
     Election election = owner.declared(owner.runtime().elections(), name);
     assertThat(election.awaitLeadership(Duration.ofMinutes(1))).isPresent();
-    return owner.guard(
-        Runnable.class.getMethod("run"), OnFollower.THROW, name, election, new LeaderOnlyRules());
+    return Guards.of(owner, name, OnFollower.THROW, election);
   }
 
   /** Begins a call that lasts until the latch opens. */
-  private static Future<Object> blocked(LeaderOnlyMethod method, CountDownLatch end)
+  private static Future<Object> blocked(GuardedMethod method, CountDownLatch end)
       throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);
     FutureTask<Object> call =
@@ -76,8 +74,8 @@ class GuardedCallTest {
 
   @Test
   void threadKnowsItsNestedCalls() throws Exception {
-    GuardedCall outer = leading(application, "outer").begin();
-    GuardedCall inner = leading(application, "inner").begin();
+    GuardedCall outer = leading(application, "outer").beginLater(null).join();
+    GuardedCall inner = leading(application, "inner").beginLater(null).join();
 
     outer.proceed(
         () -> {
@@ -92,7 +90,7 @@ class GuardedCallTest {
 
   @Test
   void callKeepsTheTokenUnderWhichItBegan() throws Exception {
-    GuardedCall call = leading(application, "billing").begin();
+    GuardedCall call = leading(application, "billing").beginLater(null).join();
     Election election = application.declared(application.runtime().elections(), "billing");
     long token = election.leadership().orElseThrow().term();
 
@@ -177,7 +175,8 @@ class GuardedCallTest {
     FakeElections server = new FakeElections();
     List<Election> entries = new ArrayList<>();
     server.follow("billing", entries::add);
-    RestartableElections elections = new RestartableElections(new NameKinds(), Container.NONE);
+    RestartableElections elections =
+        new RestartableElections(new Locks(new NameKinds(), new Locks.Fakes() {}), Container.NONE);
     elections.attach(() -> server);
     elections.pin("billing");
     elections.leave("billing");

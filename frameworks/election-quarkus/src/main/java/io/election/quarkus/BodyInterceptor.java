@@ -4,7 +4,7 @@ import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.NotLeaderException;
 import io.election.api.thread.CallScope;
-import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import io.smallrye.mutiny.Uni;
@@ -102,14 +102,14 @@ class BodyInterceptor {
 
   /** A run of a lasting leader ends at a timeout, whether its body has returned or not. */
   private static @Nullable Object inRun(
-      Callable<@Nullable Object> body, LeaderOnlyMethod method, GuardedCall call) throws Exception {
+      Callable<@Nullable Object> body, GuardedMethod method, GuardedCall call) throws Exception {
     OutlastingWork work = OutlastingWork.ofRun(call, method.description());
     return work.watchResult(work.watchBody(body));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The interceptors get the future.
   private static @Nullable Object underLock(
-      InvocationContext context, LeaderOnlyMethod method, GuardedCall call) throws Exception {
+      InvocationContext context, GuardedMethod method, GuardedCall call) throws Exception {
     DirectCall asked = method.requestForBody(call);
     if (asked.mayAwait() || !hasLaterResult(context)) {
       return run(asked.await(), context, method, call);
@@ -133,7 +133,7 @@ class BodyInterceptor {
 
   /** Runs the body in a call of its own, which ends when the body returns. */
   private static @Nullable Object run(
-      GuardedCall body, InvocationContext context, LeaderOnlyMethod method, GuardedCall call)
+      GuardedCall body, InvocationContext context, GuardedMethod method, GuardedCall call)
       throws Exception {
     if (!body.leads()) {
       return returnsUni(context) ? refusedUni(body, method) : method.call(body, context::proceed);
@@ -153,7 +153,7 @@ class BodyInterceptor {
     return work.watchResult(result.get());
   }
 
-  private static Uni<?> refusedUni(GuardedCall body, LeaderOnlyMethod method) {
+  private static Uni<?> refusedUni(GuardedCall body, GuardedMethod method) {
     NotLeaderException refusal = method.refusal(body).orElse(null);
     body.end(refusal);
     return refusal == null ? Uni.createFrom().nullItem() : Uni.createFrom().failure(refusal);

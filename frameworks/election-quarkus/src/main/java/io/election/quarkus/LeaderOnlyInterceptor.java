@@ -2,8 +2,8 @@ package io.election.quarkus;
 
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.calls.SubscribedCall;
+import io.election.framework.calls.internal.GuardedMethod;
+import io.election.framework.calls.internal.SubscribedCall;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.quarkus.internal.ElectionBeans;
@@ -16,13 +16,10 @@ import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.lang.reflect.Method;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +44,6 @@ class LeaderOnlyInterceptor {
   private static final String RUN = "io.election.run";
 
   private final ElectionBeans beans;
-  private final Map<Use, LeaderOnlyMethod> methods = new ConcurrentHashMap<>();
-
-  /** An inherited method may have another annotation in each bean. */
-  private record Use(Method method, GuardAnnotation annotation) {}
 
   LeaderOnlyInterceptor(ElectionBeans beans) {
     this.beans = beans;
@@ -74,7 +67,7 @@ class LeaderOnlyInterceptor {
 
   private Uni<?> whenSubscribed(
       InvocationContext context, Callable<@Nullable Object> rest, Context shared) throws Exception {
-    LeaderOnlyMethod method = method(context);
+    GuardedMethod method = method(context);
     GuardedCall run = shared.<Optional<GuardedCall>>getOrElse(RUN, Optional::empty).orElse(null);
     SubscribedCall pending = new SubscribedCall(method, run, shared);
     return Uni.createFrom()
@@ -89,7 +82,7 @@ class LeaderOnlyInterceptor {
         .invoke(pending::cancel);
   }
 
-  private Uni<?> follow(Uni<?> work, LeaderOnlyMethod method, GuardedCall call, Context shared) {
+  private Uni<?> follow(Uni<?> work, GuardedMethod method, GuardedCall call, Context shared) {
     if (!call.leads()) {
       call.end();
       return work;
@@ -110,7 +103,7 @@ class LeaderOnlyInterceptor {
   @SuppressWarnings("FutureReturnValueIgnored") // The emitter takes each outcome.
   private void subscribe(
       Uni<?> work,
-      LeaderOnlyMethod method,
+      GuardedMethod method,
       GuardedCall call,
       Context shared,
       UniEmitter<? super Object> result)
@@ -151,7 +144,7 @@ class LeaderOnlyInterceptor {
   private static Uni<?> begun(
       InvocationContext context,
       Callable<@Nullable Object> rest,
-      LeaderOnlyMethod method,
+      GuardedMethod method,
       GuardedCall call) {
     if (!call.leads()) {
       return method
@@ -170,13 +163,11 @@ class LeaderOnlyInterceptor {
     }
   }
 
-  LeaderOnlyMethod method(InvocationContext context) {
+  GuardedMethod method(InvocationContext context) {
     GuardAnnotation guard =
         GuardAnnotation.of(context.getInterceptorBinding(Exclusive.class))
             .or(() -> GuardAnnotation.of(context.getInterceptorBinding(LeaderOnly.class)))
             .orElseThrow();
-    return methods.computeIfAbsent(
-        new Use(context.getMethod(), guard),
-        use -> beans.guard(use.method(), use.annotation(), QuarkusRules.LEADER_ONLY));
+    return beans.guard(context.getTarget(), context.getMethod(), guard);
   }
 }

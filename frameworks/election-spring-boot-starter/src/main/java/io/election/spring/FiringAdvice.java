@@ -2,9 +2,9 @@ package io.election.spring;
 
 import io.election.api.LeaderCall;
 import io.election.api.thread.CallScope;
-import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.jobs.UnrecordedCalls;
-import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.AsyncCall;
 import io.election.tasks.CallNesting;
 import io.election.tasks.GuardedCall;
@@ -36,11 +36,11 @@ final class FiringAdvice implements MethodInterceptor {
    * @param bean its name; empty if it has none that all replicas share
    * @param instance tells the objects of a prototype apart
    */
-  record JobMethod(Use use, String bean, Object instance, boolean isAsync) {}
+  record JobMethod(GuardDeclaration use, String bean, Object instance, boolean isAsync) {}
 
   /** Claims a firing on the thread that runs it. The caller has to end the result. */
   interface Claimer {
-    Optional<GuardedCall> claim(LeaderOnlyMethod guard);
+    Optional<GuardedCall> claim(GuardedMethod guard);
   }
 
   /** Stands in the {@link CallScope} of a scheduler's task, until one of its calls takes it. */
@@ -102,7 +102,7 @@ final class FiringAdvice implements MethodInterceptor {
     proxy.addAdvisor(0, new DefaultPointcutAdvisor(advisor, advice));
   }
 
-  static JobMethod describe(Object bean, Use use) {
+  static JobMethod describe(Object bean, GuardDeclaration use) {
     Advised proxy = proxyOf(bean);
     for (Advisor other : proxy != null ? proxy.getAdvisors() : new Advisor[0]) {
       if (other.getAdvice() instanceof FiringAdvice advice) {
@@ -112,7 +112,7 @@ final class FiringAdvice implements MethodInterceptor {
     return new JobMethod(use, "", new Object(), false);
   }
 
-  private JobMethod describe(Use use) {
+  private JobMethod describe(GuardDeclaration use) {
     return new JobMethod(
         use,
         bean,
@@ -120,7 +120,7 @@ final class FiringAdvice implements MethodInterceptor {
         async != null && async.getPointcut().getMethodMatcher().matches(use.method(), use.bean()));
   }
 
-  private @Nullable Claimer take(Use use) {
+  private @Nullable Claimer take(GuardDeclaration use) {
     Offer offer = CallScope.all(Offer.class).stream().findFirst().orElse(null);
     if (offer == null || offer.isTaken) {
       return null;
@@ -139,7 +139,7 @@ final class FiringAdvice implements MethodInterceptor {
 
   @Override
   public @Nullable Object invoke(MethodInvocation call) throws Exception {
-    Use use = advisor.use(call);
+    GuardDeclaration use = advisor.use(call);
     UnrecordedCalls.note(use.method());
     if (List.of(SpringRules.MONO, SpringRules.FLUX)
         .contains(SpringRules.advisedType(use.method()))) {
@@ -179,7 +179,7 @@ final class FiringAdvice implements MethodInterceptor {
     if (claimer == null) {
       return LeaderOnlyAdvisor.proceed(call);
     }
-    LeaderOnlyMethod guard = advisor.guard(advisor.use(call));
+    GuardedMethod guard = advisor.guard(advisor.use(call));
     Optional<GuardedCall> run = claimer.claim(guard);
     run.ifPresent(RunObservations::name);
     ((ProxyMethodInvocation) call).setUserAttribute(RUN, run.orElse(null));

@@ -6,9 +6,9 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.member.keys.CampaignChoice;
-import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
@@ -45,20 +45,22 @@ import org.springframework.util.ReflectionUtils;
 record ForeseenWork(ConfigurableListableBeanFactory beans) {
 
   /** Takes the guarded methods of the beans that exist, and of those that Spring may make later. */
-  void enterElections(List<Use> present, List<Use> later) {
+  void enterElections(List<GuardDeclaration> present, List<GuardDeclaration> later) {
     LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
     LeaderConsumers consumers = beans.getBean(LeaderConsumers.class);
     ApplicationElections application = beans.getBean(RuntimeHolder.class).application();
     application.checkCampaign(
-        Stream.concat(present.stream(), later.stream()).map(Use::election).toList());
+        Stream.concat(present.stream(), later.stream()).map(GuardDeclaration::election).toList());
     CampaignChoice choice =
         application.existing().map(ElectionRuntime::campaign).orElse(CampaignChoice.AUTO);
-    List<Use> all = Stream.concat(present.stream(), later.stream()).toList();
+    List<GuardDeclaration> all = Stream.concat(present.stream(), later.stream()).toList();
     RefusedMethods refusals = new RefusedMethods();
     checkLocks(application, all, refusals);
-    all.stream().filter(Use::isFenced).forEach(use -> refusals.attempt(() -> advisor.fence(use)));
+    all.stream()
+        .filter(GuardDeclaration::isFenced)
+        .forEach(use -> refusals.attempt(() -> advisor.checkFence(use)));
     refusals.throwAny();
-    for (Use use : all) {
+    for (GuardDeclaration use : all) {
       // A fenced method without a schedule usually serves a job or a listener, which may be absent.
       if (choice == CampaignChoice.ALWAYS
           || (isJob(use)
@@ -74,7 +76,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
             || quartzJobs().anyMatch(ForeseenWork::usesElection))) {
       Candidacy.use(election);
     }
-    for (Use use : present) {
+    for (GuardDeclaration use : present) {
       // Spring declares its jobs only after the web server and the listeners have started.
       if (isJob(use) && fires(use) && !beans.getBean(ScheduledJobs.class).hasDeclared(use)) {
         application.foreseeJob(use.jobName(), use.election());
@@ -90,9 +92,9 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   }
 
   private void checkLocks(
-      ApplicationElections application, List<Use> all, RefusedMethods refusals) {
+      ApplicationElections application, List<GuardDeclaration> all, RefusedMethods refusals) {
     NameKinds names = application.kinds();
-    all.forEach(use -> names.addGuarded(use.election(), use.isExclusive(), use.description()));
+    all.forEach(names::add);
     GuardedMethods methods = beans.getBean(GuardedMethods.class);
     List<JobSpec> jobs =
         all.stream()
@@ -137,7 +139,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
         new EmbeddedValueResolver(beans).resolveStringValue(text), "");
   }
 
-  private static Stream<Scheduled> schedules(Use job) {
+  private static Stream<Scheduled> schedules(GuardDeclaration job) {
     return AnnotatedElementUtils.getMergedRepeatableAnnotations(
         job.method(), Scheduled.class, Schedules.class)
         .stream();
@@ -155,11 +157,11 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
         .flatMap(job -> Stream.ofNullable((Class<?>) ReflectionUtils.invokeMethod(jobClass, job)));
   }
 
-  private static boolean isJob(Use use) {
+  private static boolean isJob(GuardDeclaration use) {
     return GuardedMethods.isJob(use.method());
   }
 
-  private boolean fires(Use job) {
+  private boolean fires(GuardDeclaration job) {
     return isSchedulingOn()
         && schedules(job)
             .map(schedule -> resolve(schedule.cron()))

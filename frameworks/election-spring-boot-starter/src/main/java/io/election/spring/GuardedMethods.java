@@ -2,16 +2,15 @@ package io.election.spring;
 
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
-import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.WaitAtMost;
 import io.election.api.named.ElectionName;
 import io.election.framework.ApplicationElections;
 import io.election.framework.IgnoredWaits;
-import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
@@ -63,36 +62,9 @@ final class GuardedMethods {
   /** People try the starter in Spring's sample applications, such as PetClinic. */
   private static final String SAMPLES = "org.springframework.samples.";
 
-  /**
-   * One guarded method of a bean class.
-   *
-   * @param election the expanded name; empty for the default election
-   */
-  record Use(
-      Class<?> bean,
-      Method method,
-      OnFollower onFollower,
-      boolean isExclusive,
-      boolean isFenced,
-      String election,
-      @Nullable Duration waitAtMost) {
-
-    String description() {
-      return LeaderOnlyRules.describe(bean, method);
-    }
-
-    String refusal(String reason) {
-      return LeaderOnlyRules.refusal(description(), isExclusive, reason);
-    }
-
-    String jobName() {
-      return bean.getName() + "#" + method.getName();
-    }
-  }
-
   private final ConfigurableEnvironment environment;
   private final ListableBeanFactory beans;
-  private final Map<Class<?>, Map<Method, Use>> known = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Map<Method, GuardDeclaration>> known = new ConcurrentHashMap<>();
 
   /** The election of each {@link WaitAtMost} method that no start has checked, if it is guarded. */
   private final Map<String, Optional<String>> waits = new ConcurrentSkipListMap<>();
@@ -133,19 +105,19 @@ final class GuardedMethods {
    *
    * @throws StartRefusedException if one of them is refused; it lists those of all beans
    */
-  Map<Method, Use> of(Class<?> type) {
+  Map<Method, GuardDeclaration> of(Class<?> type) {
     return isOfLibrary(type)
         ? Map.of()
         : known.computeIfAbsent(ClassUtils.getUserClass(type), this::scanOrRefuse);
   }
 
   /** Returns the use for a method that may be declared by an interface or a superclass. */
-  @Nullable Use find(Method method, Class<?> type) {
-    Map<Method, Use> uses = of(type);
+  @Nullable GuardDeclaration find(Method method, Class<?> type) {
+    Map<Method, GuardDeclaration> uses = of(type);
     if (uses.isEmpty()) {
       return null;
     }
-    Use use = uses.get(AopUtils.getMostSpecificMethod(method, type));
+    GuardDeclaration use = uses.get(AopUtils.getMostSpecificMethod(method, type));
     if (use == null) {
       use = uses.get(method);
     }
@@ -164,16 +136,16 @@ final class GuardedMethods {
     waits.clear();
   }
 
-  JobSpec declaration(Use use, String qualifier, JobSchedule schedule) {
+  JobSpec declaration(GuardDeclaration use, String qualifier, JobSchedule schedule) {
     return JobDeclaration.of(
         use.jobName(), use.election(), qualifier, schedule, options(use), this::key);
   }
 
-  Duration retryDelay(Use use) {
+  Duration retryDelay(GuardDeclaration use) {
     return JobDeclaration.retryDelay(options(use), this::key);
   }
 
-  private static @Nullable JobOptions options(Use use) {
+  private static @Nullable JobOptions options(GuardDeclaration use) {
     return AnnotatedElementUtils.findMergedAnnotation(use.method(), JobOptions.class);
   }
 
@@ -181,9 +153,9 @@ final class GuardedMethods {
     return Optional.ofNullable(environment.getProperty(name));
   }
 
-  private Map<Method, Use> scanOrRefuse(Class<?> bean) {
+  private Map<Method, GuardDeclaration> scanOrRefuse(Class<?> bean) {
     RefusedMethods refusals = new RefusedMethods();
-    Map<Method, Use> uses = scan(bean, refusals);
+    Map<Method, GuardDeclaration> uses = scan(bean, refusals);
     requireNone(refusals);
     return uses;
   }
@@ -197,10 +169,9 @@ final class GuardedMethods {
       try {
         Class<?> type = beans.getType(name, false);
         if (type != null && !isOfLibrary(type)) {
-          for (Use use : scan(ClassUtils.getUserClass(type), refusals).values()) {
+          for (GuardDeclaration use : scan(ClassUtils.getUserClass(type), refusals).values()) {
             if (use.isFenced()) {
-              LeaderOnlyRules rules = SpringRules.of(use.bean(), use.method());
-              refusals.attempt(() -> ApplicationFences.requireBlocking(use.method(), rules));
+              refusals.attempt(() -> ApplicationFences.requireBlocking(use.method(), use.rules()));
             }
           }
         }
@@ -211,7 +182,7 @@ final class GuardedMethods {
     refusals.throwAny();
   }
 
-  private Map<Method, Use> scan(Class<?> bean, RefusedMethods refusals) {
+  private Map<Method, GuardDeclaration> scan(Class<?> bean, RefusedMethods refusals) {
     GuardAnnotation ofClass = guard(bean);
     Map<Method, GuardAnnotation> annotated =
         MethodIntrospector.selectMethods(
@@ -230,7 +201,7 @@ final class GuardedMethods {
                   }
                   return found;
                 });
-    Map<Method, Use> uses = new LinkedHashMap<>();
+    Map<Method, GuardDeclaration> uses = new LinkedHashMap<>();
     annotated.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))
         .forEach(
@@ -243,7 +214,7 @@ final class GuardedMethods {
     uses.values().stream()
         .filter(use -> use.waitAtMost() != null)
         .forEach(use -> waits.put(use.description(), Optional.of(use.election())));
-    for (Use use : uses.values()) {
+    for (GuardDeclaration use : uses.values()) {
       GuardAnnotation annotation = Objects.requireNonNull(annotated.get(use.method()));
       ResilienceRules.warn(use, uses.values(), () -> isLock(annotation));
     }
@@ -301,28 +272,25 @@ final class GuardedMethods {
     }
   }
 
-  private Use use(Class<?> bean, Method method, GuardAnnotation annotation) {
+  private GuardDeclaration use(Class<?> bean, Method method, GuardAnnotation annotation) {
     Optional<String> problem =
         SpringRules.problem(bean, method, annotation, () -> isLock(annotation));
     if (problem.isPresent()) {
       throw new StartRefusedException("%s", problem.get());
     }
     String written = annotation.name();
-    Duration wait =
-        LeaderOnlyMethod.waitOf(
-            LeaderOnlyRules.describe(bean, method),
-            AnnotatedElementUtils.findMergedAnnotation(method, WaitAtMost.class),
-            this::key);
     try {
       String name = NameTemplate.expand(written, this::key);
-      return new Use(
+      return GuardDeclaration.read(
           bean,
           method,
-          SpringRules.onFollower(bean, method, annotation),
-          annotation.isExclusive(),
-          isFenced(method),
-          name.isEmpty() ? "" : ElectionName.check(name),
-          wait);
+          new GuardAnnotation(
+              name.isEmpty() ? "" : ElectionName.check(name),
+              SpringRules.onFollower(bean, method, annotation),
+              annotation.isExclusive()),
+          type -> AnnotatedElementUtils.findMergedAnnotation(method, type),
+          SpringRules.of(bean, method),
+          this::key);
     } catch (IllegalArgumentException unusable) {
       throw new StartRefusedException(
           unusable,

@@ -4,7 +4,7 @@ import static io.election.spring.LibraryObjects.field;
 import static io.election.spring.LibraryObjects.isA;
 import static io.election.spring.LibraryObjects.property;
 
-import io.election.spring.GuardedMethods.Use;
+import io.election.framework.calls.internal.GuardDeclaration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -52,7 +52,7 @@ final class IntegrationChannels {
   }
 
   /** Returns the origin of an endpoint's messages, in an application with a broker's adapter. */
-  static Source sourceOf(Use use, ApplicationContext context) {
+  static Source sourceOf(GuardDeclaration use, ApplicationContext context) {
     try {
       return new IntegrationChannels(context).trace(use);
     } catch (BeansException | ClassNotFoundException unresolved) {
@@ -60,7 +60,7 @@ final class IntegrationChannels {
     }
   }
 
-  private Source trace(Use use) throws ClassNotFoundException {
+  private Source trace(GuardDeclaration use) throws ClassNotFoundException {
     Class<?> type =
         ClassUtils.forName(
             "org.springframework.integration.support.context.NamedComponent",
@@ -114,7 +114,7 @@ final class IntegrationChannels {
   /**
    * Returns the channel in the method's annotation, or else those whose consumers call its bean.
    */
-  private List<Object> inputs(Use use) {
+  private List<Object> inputs(GuardDeclaration use) {
     List<Object> named =
         MergedAnnotations.from(use.method(), SearchStrategy.TYPE_HIERARCHY).stream()
             .flatMap(annotation -> annotation.getValue("inputChannel", String.class).stream())
@@ -129,7 +129,7 @@ final class IntegrationChannels {
         : named;
   }
 
-  private static boolean calls(@Nullable Object node, Use use, int depth) {
+  private static boolean calls(@Nullable Object node, GuardDeclaration use, int depth) {
     if (node instanceof Advised) {
       return use.bean().isAssignableFrom(AopProxyUtils.ultimateTargetClass(node));
     }

@@ -7,10 +7,10 @@ import io.election.api.thread.DaemonThreads;
 import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.member.keys.StartRefusedException;
-import io.election.spring.GuardedMethods.Use;
 import io.election.spring.IntegrationChannels.Source;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
@@ -57,12 +57,12 @@ final class LeaderConsumers
   private final ConfigurableApplicationContext context;
 
   /** Each guarded method with the name of its bean, until the start has found its container. */
-  private final Map<Use, String> unmatched = new ConcurrentHashMap<>();
+  private final Map<GuardDeclaration, String> unmatched = new ConcurrentHashMap<>();
 
   private final List<LeaderConsumer> consumers = new ArrayList<>();
 
   /** The listeners whose election is entered at the start, unless a consumer takes them. */
-  private final Set<Use> postponed = new HashSet<>();
+  private final Set<GuardDeclaration> postponed = new HashSet<>();
 
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -81,7 +81,7 @@ final class LeaderConsumers
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
+    for (GuardDeclaration use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
       if (!hasStarted) {
         unmatched.put(use, name);
       } else if (isFedByBroker(use, name)) {
@@ -100,7 +100,7 @@ final class LeaderConsumers
    * Takes over the campaign for a listener, whose container may be switched off. Returns false for
    * other methods.
    */
-  boolean postponeCampaign(Use use) {
+  boolean postponeCampaign(GuardDeclaration use) {
     String name = unmatched.get(use);
     boolean isListener =
         name != null
@@ -112,7 +112,7 @@ final class LeaderConsumers
     return isListener;
   }
 
-  private Election election(Use use) {
+  private Election election(GuardDeclaration use) {
     return context.getBean(LeaderOnlyAdvisor.class).election(use);
   }
 
@@ -138,7 +138,7 @@ final class LeaderConsumers
     refusals.throwAny();
   }
 
-  private boolean isFedByBroker(Use use, String name) {
+  private boolean isFedByBroker(GuardDeclaration use, String name) {
     Source source = ListenerMethods.source(use, name, context);
     if (source == Source.UNKNOWN && !ListenerMethods.receivesBroadcast(use)) {
       warn(
@@ -163,14 +163,14 @@ final class LeaderConsumers
                           context.getBeanFactory().registerDependentBean(name, "electionCampaign");
                         }));
     // A delivery does not tell its container, so all containers of a method are treated alike.
-    Set<Use> competing = new HashSet<>();
+    Set<GuardDeclaration> competing = new HashSet<>();
     all.stream()
         .filter(each -> !each.isBroadcast(new Broadcasts(context)) || readsQueueAsTopic(each))
         .map(this::uses)
         .forEach(competing::addAll);
     competing.removeIf(ListenerMethods::receivesBroadcast);
     for (ListenerContainer container : all) {
-      List<Use> uses = uses(container);
+      List<GuardDeclaration> uses = uses(container);
       uses.forEach(unmatched::remove);
       if (uses.stream().anyMatch(competing::contains)) {
         uses.forEach(this::refuseLock);
@@ -193,7 +193,7 @@ final class LeaderConsumers
 
   /** Version 0.3.0 started all such listeners, so one that cannot be controlled gets a warning. */
   private boolean readsQueueAsTopic(ListenerContainer container) {
-    List<Use> uses = uses(container);
+    List<GuardDeclaration> uses = uses(container);
     if (!container.isJms() || uses.stream().allMatch(ListenerMethods::receivesBroadcast)) {
       return false;
     }
@@ -214,15 +214,17 @@ final class LeaderConsumers
     return problem.isEmpty();
   }
 
-  private static Optional<Use> unfenceable(ListenerContainer container, List<Use> uses) {
+  private static Optional<GuardDeclaration> unfenceable(
+      ListenerContainer container, List<GuardDeclaration> uses) {
     return uses.stream()
         .filter(use -> use.isFenced() && !container.redeliversAfterFailure())
         .findFirst();
   }
 
-  private static Optional<String> problem(ListenerContainer container, List<Use> uses) {
+  private static Optional<String> problem(
+      ListenerContainer container, List<GuardDeclaration> uses) {
     if (uses.size() < container.handlers().size()
-        || uses.stream().map(Use::election).distinct().count() > 1) {
+        || uses.stream().map(GuardDeclaration::election).distinct().count() > 1) {
       return Optional.of(
           "its container also calls other handlers; give all of them the same @LeaderOnly");
     }
@@ -235,8 +237,8 @@ final class LeaderConsumers
                     .findFirst());
   }
 
-  private void control(ListenerContainer container, List<Use> uses) {
-    Optional<Use> fenced = unfenceable(container, uses);
+  private void control(ListenerContainer container, List<GuardDeclaration> uses) {
+    Optional<GuardDeclaration> fenced = unfenceable(container, uses);
     if (fenced.isPresent()) {
       throw ApplicationFences.refusal(fenced.get().description(), MAY_DISCARD);
     }
@@ -267,16 +269,16 @@ final class LeaderConsumers
     bean.addAdvice(0, delivery);
   }
 
-  private List<Use> uses(ListenerContainer container) {
+  private List<GuardDeclaration> uses(ListenerContainer container) {
     return container.handlers().stream().flatMap(each -> use(each.bean(), each.method())).toList();
   }
 
-  private Stream<Use> use(Advised bean, Method method) {
+  private Stream<GuardDeclaration> use(Advised bean, Method method) {
     return Stream.ofNullable(methods.find(method, AopProxyUtils.ultimateTargetClass(bean)));
   }
 
   /** An exception leaves the message to the application's error handling, which may keep it. */
-  private void refuse(Use use, String line) {
+  private void refuse(GuardDeclaration use, String line) {
     if (ListenerMethods.receivesBroadcast(use)) {
       return;
     }
@@ -290,14 +292,14 @@ final class LeaderConsumers
     }
   }
 
-  private void refuseLock(Use use) {
+  private void refuseLock(GuardDeclaration use) {
     NameKinds locks = context.getBean(RuntimeHolder.class).application().kinds();
     if (use.isExclusive() || locks.isExclusive(use.election())) {
       throw new StartRefusedException("%s", MessageRules.refusalOfLock(use.bean(), use.method()));
     }
   }
 
-  private void warn(Use use, String text) {
+  private void warn(GuardDeclaration use, String text) {
     String line = use.description() + " " + text;
     if (warnings.add(line)) {
       LOG.log(Level.WARNING, line);

@@ -3,8 +3,9 @@ package io.election.spring;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.framework.ApplicationElections;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.spring.GuardedMethods.Use;
+import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardedMethod;
+import io.election.framework.fence.ApplicationFences;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
@@ -46,7 +47,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
   private final transient GuardedMethods methods;
   private final transient BeanFactory beans;
-  private final transient Map<Use, LeaderOnlyMethod> guards = new ConcurrentHashMap<>();
+  private final transient Map<GuardDeclaration, GuardedMethod> guards = new ConcurrentHashMap<>();
   private final transient MethodInterceptor advice = this::intercept;
 
   LeaderOnlyAdvisor(GuardedMethods methods, BeanFactory beans) {
@@ -75,8 +76,8 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
   }
 
   /** Returns the election that guards a method. A named one is entered. */
-  Election election(Use use) {
-    application().kinds().addGuarded(use.election(), use.isExclusive(), use.description());
+  Election election(GuardDeclaration use) {
+    application().kinds().add(use);
     try {
       return election(use.election());
     } catch (NoUniqueBeanDefinitionException several) {
@@ -100,9 +101,10 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return beans.getBean(RuntimeHolder.class).application();
   }
 
-  Use use(MethodInvocation call) {
+  GuardDeclaration use(MethodInvocation call) {
     Object target = Objects.requireNonNull(call.getThis());
-    Use use = methods.find(call.getMethod(), AopProxyUtils.ultimateTargetClass(target));
+    GuardDeclaration use =
+        methods.find(call.getMethod(), AopProxyUtils.ultimateTargetClass(target));
     // A proxy may have methods that its own target lacks, as a repository of Spring Data does.
     return Objects.requireNonNull(
         use != null ? use : methods.find(call.getMethod(), target.getClass()), call::toString);
@@ -112,8 +114,8 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     if (FiringAdvice.isGuarded(call)) {
       return call.proceed();
     }
-    Use use = use(call);
-    LeaderOnlyMethod guard = guard(use);
+    GuardDeclaration use = use(call);
+    GuardedMethod guard = guard(use);
     // Each subscription passes the rest of the chain anew.
     return switch (SpringRules.advisedType(use.method())) {
       case SpringRules.MONO ->
@@ -125,21 +127,10 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
   }
 
   /** Not {@code computeIfAbsent}: making the election's bean may call another guarded method. */
-  LeaderOnlyMethod guard(Use use) {
-    LeaderOnlyMethod guard = guards.get(use);
+  GuardedMethod guard(GuardDeclaration use) {
+    GuardedMethod guard = guards.get(use);
     if (guard == null) {
-      guard =
-          application()
-              .guard(
-                  use.method(),
-                  use.onFollower(),
-                  use.election(),
-                  election(use),
-                  SpringRules.of(use.bean(), use.method()),
-                  use.waitAtMost());
-      if (use.isFenced()) {
-        guard.wrap(fence(use));
-      }
+      guard = application().guard(use, () -> election(use), this::hooking);
       // Concurrent first calls must share one guard, which remembers what it has logged.
       guard = Objects.requireNonNullElse(guards.putIfAbsent(use, guard), guard);
     }
@@ -147,15 +138,13 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
   }
 
   /** Refuses a method that cannot be fenced. It enters no election. */
-  LeaderOnlyMethod.Around fence(Use use) {
-    return application()
-        .fences()
-        .around(
-            use.method(),
-            use.election(),
-            SpringRules.of(use.bean(), use.method()),
-            (resources, database) ->
-                HAS_JDBC ? SpringTransactionHook.install(beans, database) : Optional.empty());
+  void checkFence(GuardDeclaration use) {
+    application().fences().around(use.method(), use.election(), use.rules(), hooking());
+  }
+
+  private ApplicationFences.Hooking hooking() {
+    return (resources, database) ->
+        HAS_JDBC ? SpringTransactionHook.install(beans, database) : Optional.empty();
   }
 
   Duration cancelledCallTime() {

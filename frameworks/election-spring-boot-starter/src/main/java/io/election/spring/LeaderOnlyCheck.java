@@ -1,7 +1,7 @@
 package io.election.spring;
 
 import io.election.framework.calls.RefusedMethods;
-import io.election.spring.GuardedMethods.Use;
+import io.election.framework.calls.internal.GuardDeclaration;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
    */
   private void refuseCallsPastProxy(String name, Object bean) {
     RefusedMethods refusals = new RefusedMethods();
-    for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
+    for (GuardDeclaration use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
       if (!isAdvised(bean) && isRegistered(use) && !TestContexts.isMock(bean)) {
         refusals.add(
             use.refusal(
@@ -69,7 +69,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
   }
 
   /** An {@code @EventListener} looks its bean up by name, and so gets the proxy. */
-  private static boolean isRegistered(Use use) {
+  private static boolean isRegistered(GuardDeclaration use) {
     return GuardedMethods.isScheduled(use.method())
         || (!AnnotatedElementUtils.hasAnnotation(use.method(), EventListener.class)
             && (isListener(use.method()) || isListener(use.bean())));
@@ -83,7 +83,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
 
   @Override
   public void afterSingletonsInstantiated() {
-    List<Use> uses = new ArrayList<>();
+    List<GuardDeclaration> uses = new ArrayList<>();
     RefusedMethods refusals = new RefusedMethods();
     for (String name : beans.getSingletonNames()) {
       Object bean = beans.getSingleton(name);
@@ -92,7 +92,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
       }
     }
     methods.requireNone(refusals);
-    List<Use> ofLaterBeans = new ArrayList<>();
+    List<GuardDeclaration> ofLaterBeans = new ArrayList<>();
     // Lazy beans, prototypes and scoped beans are checked by their declared types.
     for (String name : beans.getBeanDefinitionNames()) {
       if (!beans.containsSingleton(name) && !beans.getBeanDefinition(name).isAbstract()) {
@@ -104,7 +104,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     work.enterElections(uses, ofLaterBeans);
   }
 
-  private List<Use> usesOfDeclaredType(String name) {
+  private List<GuardDeclaration> usesOfDeclaredType(String name) {
     try {
       Class<?> type = beans.getType(name, false);
       return type == null ? List.of() : List.copyOf(methods.of(type).values());
@@ -114,9 +114,9 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     }
   }
 
-  private List<Use> check(String name, Object bean, RefusedMethods refusals) {
-    Map<Method, Use> uses = methods.of(AopProxyUtils.ultimateTargetClass(bean));
-    for (Use use : uses.values()) {
+  private List<GuardDeclaration> check(String name, Object bean, RefusedMethods refusals) {
+    Map<Method, GuardDeclaration> uses = methods.of(AopProxyUtils.ultimateTargetClass(bean));
+    for (GuardDeclaration use : uses.values()) {
       if (!isAdvised(bean) && !TestContexts.isMock(bean)) {
         refusals.add(
             use.refusal(

@@ -1,8 +1,8 @@
 package io.election.spring;
 
 import io.election.api.Registration;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.calls.SubscribedCall;
+import io.election.framework.calls.internal.GuardedMethod;
+import io.election.framework.calls.internal.SubscribedCall;
 import io.election.tasks.GuardedCall;
 import java.time.Duration;
 import java.util.Objects;
@@ -33,18 +33,18 @@ final class ReactorCalls {
   private ReactorCalls() {}
 
   static Object mono(
-      LeaderOnlyMethod guard, Duration cancelledCallTime, Callable<@Nullable Object> body) {
+      GuardedMethod guard, Duration cancelledCallTime, Callable<@Nullable Object> body) {
     return Mono.fromDirect(guarded(true, guard, cancelledCallTime, body));
   }
 
   static Object flux(
-      LeaderOnlyMethod guard, Duration cancelledCallTime, Callable<@Nullable Object> body) {
+      GuardedMethod guard, Duration cancelledCallTime, Callable<@Nullable Object> body) {
     return guarded(false, guard, cancelledCallTime, body);
   }
 
   private static Flux<?> guarded(
       boolean isMono,
-      LeaderOnlyMethod guard,
+      GuardedMethod guard,
       Duration cancelledCallTime,
       Callable<@Nullable Object> body) {
     return Flux.deferContextual(
@@ -66,7 +66,7 @@ final class ReactorCalls {
   /** Makes the scheduler's subscriptions runs. Only the scheduler's own thread gets a claimer. */
   static @Nullable Object firings(
       @Nullable Object result,
-      LeaderOnlyMethod guard,
+      GuardedMethod guard,
       Duration cancelledCallTime,
       Supplier<FiringAdvice.@Nullable Claimer> offered) {
     if (!(result instanceof Publisher<?> work)) {
@@ -89,7 +89,7 @@ final class ReactorCalls {
   /**
    * J13: a guarded publisher inside a call is a part of it, on whatever thread it is subscribed.
    */
-  private static SubscribedCall begin(LeaderOnlyMethod guard, ContextView context) {
+  private static SubscribedCall begin(GuardedMethod guard, ContextView context) {
     try (Registration shown = ReactiveTransaction.show(context)) {
       return new SubscribedCall(guard, context.getOrDefault(GuardedCall.class, null), null);
     } catch (Exception failure) {
@@ -101,7 +101,7 @@ final class ReactorCalls {
   private static Flux<Object> follow(
       Publisher<?> work,
       boolean isMono,
-      LeaderOnlyMethod guard,
+      GuardedMethod guard,
       GuardedCall call,
       Duration cancelledCallTime) {
     if (!call.leads()) {
@@ -149,7 +149,7 @@ final class ReactorCalls {
   }
 
   private static Publisher<?> begun(
-      LeaderOnlyMethod guard, GuardedCall call, Callable<@Nullable Object> body) {
+      GuardedMethod guard, GuardedCall call, Callable<@Nullable Object> body) {
     if (!call.leads()) {
       return guard.refusal(call).map(Mono::error).orElseGet(Mono::empty);
     }

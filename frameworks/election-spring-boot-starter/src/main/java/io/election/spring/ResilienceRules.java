@@ -1,7 +1,7 @@
 package io.election.spring;
 
 import io.election.api.log.QueuedLogger;
-import io.election.spring.GuardedMethods.Use;
+import io.election.framework.calls.internal.GuardDeclaration;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Collection;
@@ -21,7 +21,8 @@ final class ResilienceRules {
    *
    * @param ofBean all guarded methods of its bean
    */
-  static void warn(Use use, Collection<Use> ofBean, BooleanSupplier isLock) {
+  static void warn(
+      GuardDeclaration use, Collection<GuardDeclaration> ofBean, BooleanSupplier isLock) {
     if ((has(use.method(), TIME_LIMITER) || has(use.bean(), TIME_LIMITER))
         && isLock.getAsBoolean()) {
       warn(
@@ -41,7 +42,7 @@ final class ResilienceRules {
     }
   }
 
-  private static boolean sharesLimit(Use use) {
+  private static boolean sharesLimit(GuardDeclaration use) {
     return has(use.bean(), LIMIT) && !has(use.method(), LIMIT);
   }
 
@@ -49,7 +50,7 @@ final class ResilienceRules {
     return SpringRules.find(element, annotation).isPresent();
   }
 
-  private static void warn(Use use, String text) {
+  private static void warn(GuardDeclaration use, String text) {
     QueuedLogger.create().log(Level.WARNING, use.description() + text);
   }
 }

@@ -7,13 +7,13 @@ import io.election.api.thread.CallScope;
 import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionHealth;
-import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.member.keys.Settings;
 import io.election.spring.FiringAdvice.JobMethod;
-import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobSchedule;
@@ -87,7 +87,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
       return new GuardedTask(task, null, scheduler, this);
     }
     Object bean = found.getTarget();
-    Use use = methods.find(found.getMethod(), AopProxyUtils.ultimateTargetClass(bean));
+    GuardDeclaration use = methods.find(found.getMethod(), AopProxyUtils.ultimateTargetClass(bean));
     if (use == null) {
       return null;
     }
@@ -116,7 +116,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
         });
   }
 
-  LeaderOnlyMethod guard(JobMethod method) {
+  GuardedMethod guard(JobMethod method) {
     return advisor.guard(method.use());
   }
 
@@ -125,7 +125,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
    */
   ScheduledJob declare(
       GuardedTask task, JobMethod method, String detail, JobSchedule schedule, JobTimer timer) {
-    Use use = method.use();
+    GuardDeclaration use = method.use();
     String first = (jobBeans.qualifier(method) + " " + detail).strip();
     String qualifier = first;
     for (int number = 2;
@@ -147,7 +147,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     return job;
   }
 
-  boolean hasDeclared(Use use) {
+  boolean hasDeclared(GuardDeclaration use) {
     return declared.keySet().stream().anyMatch(key -> key.get(0).equals(use.jobName()));
   }
 

@@ -5,6 +5,7 @@ import io.election.api.Leader;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaseControl;
+import io.election.api.internal.OpenLock;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
@@ -110,12 +111,14 @@ public final class ClientElections implements LeaseControl {
 
   /** See {@link io.election.api.Elections#runExclusively}. */
   public boolean runExclusively(String name, @Nullable Duration wait, Runnable task) {
-    if (wait != null && wait.isNegative()) {
-      throw new IllegalArgumentException("the wait for " + name + " must not be negative");
+    try (OpenLock lock = open(name)) {
+      return DirectCall.run(lock.election(), DirectCall.describeTask(name), wait, task);
     }
-    try (DemandedNames.Demanded demanded = demand(ElectionName.check(name))) {
-      return DirectCall.run(demanded.election, "the exclusive task of " + name, wait, task);
-    }
+  }
+
+  @Override
+  public OpenLock open(String name) {
+    return demand(ElectionName.check(name));
   }
 
   @Override

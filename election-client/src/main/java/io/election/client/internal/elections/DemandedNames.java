@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.Leader;
+import io.election.api.internal.OpenLock;
 import io.election.client.participation.Leases;
 import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign;
@@ -88,7 +89,7 @@ final class DemandedNames {
   }
 
   /** One name. */
-  final class Demanded implements NameCampaign, AutoCloseable {
+  final class Demanded implements NameCampaign, OpenLock {
     final LeasedElection election;
     final NameLock lock;
     private volatile @Nullable SeenHolder seen;
@@ -104,6 +105,11 @@ final class DemandedNames {
     private Demanded(LeasedElection election, Container container) {
       this.election = election;
       this.lock = new NameLock(election.name(), this, container);
+    }
+
+    @Override
+    public Election election() {
+      return election;
     }
 
     @Override

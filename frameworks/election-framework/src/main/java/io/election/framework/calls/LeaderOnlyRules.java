@@ -83,12 +83,12 @@ public final class LeaderOnlyRules {
   }
 
   /** Returns whether a result of this type may begin its work after the call has ended. */
-  boolean escapesCall(Class<?> returned) {
+  public boolean escapesCall(Class<?> returned) {
     return !covers(returned.getName()) && isAny(returned, LAZY_TYPES);
   }
 
   /** Returns the type of the result, or of a part of it, that may work after the call. */
-  Optional<Class<?>> latePart(Method method) {
+  public Optional<Class<?>> latePart(Method method) {
     Class<?> returned = method.getReturnType();
     return Stream.concat(
             Stream.<Class<?>>of(returned).filter(type -> !covers(type.getName())),
@@ -98,12 +98,12 @@ public final class LeaderOnlyRules {
   }
 
   /** Returns whether this declared type can hide a result that works after the call. */
-  static boolean hidesResult(Class<?> returned) {
+  public static boolean hidesResult(Class<?> returned) {
     return returned == Object.class || isAny(returned, Set.of(HTTP_ENTITY));
   }
 
   /** Returns the type of an actual result, or of its HTTP body, that may work after the call. */
-  static Optional<Class<?>> latePartOf(@Nullable Object result) {
+  public static Optional<Class<?>> latePartOf(@Nullable Object result) {
     Optional<Class<?>> kind = result == null ? Optional.empty() : KINDS.get(result.getClass());
     try {
       return kind.isPresent() && kind.get().getName().equals(HTTP_ENTITY)
@@ -142,7 +142,7 @@ public final class LeaderOnlyRules {
   }
 
   /** Whether a follower answers with a completed or failed future. */
-  boolean isStage(Class<?> returned) {
+  public boolean isStage(Class<?> returned) {
     return covers(returned.getName()) && returned.isAssignableFrom(CompletableFuture.class);
   }
 

@@ -6,8 +6,8 @@ import io.election.api.internal.TestKit;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.CallScope;
-import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.framework.internal.FenceRowChoice;
 import io.election.framework.internal.FenceRows;
@@ -90,7 +90,7 @@ public final class ApplicationFences {
    * @param election the expanded name; empty for the default election
    * @throws StartRefusedException if the method cannot be fenced
    */
-  public LeaderOnlyMethod.Around around(
+  public GuardedMethod.Around around(
       Method method, String election, LeaderOnlyRules rules, Hooking hooking) {
     String description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
     requireBlocking(method, rules);

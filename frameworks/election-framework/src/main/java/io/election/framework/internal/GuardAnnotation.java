@@ -39,6 +39,11 @@ public record GuardAnnotation(String name, OnFollower onFollower, boolean isExcl
         : Optional.empty();
   }
 
+  /** Returns the same guard with its name expanded. */
+  public GuardAnnotation withName(String expanded) {
+    return new GuardAnnotation(expanded, onFollower, isExclusive);
+  }
+
   /**
    * Returns whether an annotation reaches a method in any way that one of the frameworks follows:
    * on the method, on one that it overrides, on a type of the bean, or inside another annotation.

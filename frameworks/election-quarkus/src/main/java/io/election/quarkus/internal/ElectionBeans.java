@@ -2,8 +2,6 @@ package io.election.quarkus.internal;
 
 import io.election.api.Election;
 import io.election.api.Elections;
-import io.election.api.Fenced;
-import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
@@ -12,10 +10,10 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.IgnoredWaits;
 import io.election.framework.UsedElections;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
@@ -29,6 +27,7 @@ import io.election.member.metrics.JobMetrics;
 import io.election.tasks.LeaderCalls;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
+import io.quarkus.arc.Subclass;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
@@ -41,9 +40,11 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
@@ -63,9 +64,13 @@ public class ElectionBeans {
   private final Instance<Elections> named;
   private final Instance<TestKit.Scheduler> fakeScheduler;
   private final Queue<Consumer<UsedElections>> waiting = new ArrayDeque<>();
+  private final Map<Use, GuardedMethod> methods = new ConcurrentHashMap<>();
   private @Nullable JobGuards guards;
   private volatile @Nullable CodeScheduler inCode;
   private volatile boolean hasStopped;
+
+  /** An inherited method may have another annotation in each bean. */
+  private record Use(Class<?> bean, Method method, GuardAnnotation annotation) {}
 
   ElectionBeans(
       Instance<ElectionRuntime.Builder> description,
@@ -149,37 +154,37 @@ public class ElectionBeans {
         : election;
   }
 
-  /** Guards a method that has passed the rules. */
-  public LeaderOnlyMethod guard(Method method, GuardAnnotation annotation, LeaderOnlyRules rules) {
-    String written = annotation.name();
-    // The build has not seen the annotations of a library without an index.
-    application
-        .kinds()
-        .addGuarded(
-            name(written),
-            annotation.isExclusive(),
-            LeaderOnlyRules.describe(method.getDeclaringClass(), method));
-    WaitAtMost wait = method.getAnnotation(WaitAtMost.class);
-    LeaderOnlyMethod guard =
-        application.guard(
-            method,
-            annotation.onFollower(),
-            name(written),
-            election(written),
-            rules,
-            waitOf(
-                LeaderOnlyRules.describe(method.getDeclaringClass(), method),
-                wait == null ? "" : wait.value()));
-    if (method.isAnnotationPresent(Fenced.class)) {
-      guard.wrap(fences().around(method, name(written), rules, JtaHook::of));
+  /** Returns the guard of a method that has passed the rules. All objects of a bean share it. */
+  public GuardedMethod guard(Object target, Method method, GuardAnnotation annotation) {
+    Class<?> type = target.getClass();
+    Use use = new Use(target instanceof Subclass ? type.getSuperclass() : type, method, annotation);
+    GuardedMethod guard = methods.get(use);
+    // Not computeIfAbsent: making the election's bean may call another guarded method.
+    if (guard == null) {
+      guard =
+          application.guard(declaration(use), () -> election(annotation.name()), () -> JtaHook::of);
+      guard = Objects.requireNonNullElse(methods.putIfAbsent(use, guard), guard);
     }
     return guard;
   }
 
-  /** See {@link LeaderOnlyMethod#waitOf}. */
+  private GuardDeclaration declaration(Use use) {
+    return GuardDeclaration.read(
+        use.bean(),
+        use.method(),
+        use.annotation().withName(name(use.annotation().name())),
+        use.method()::getAnnotation,
+        BuildRules.GUARDED,
+        this::key);
+  }
+
+  /** See {@link GuardDeclaration#waitOf}. */
   public @Nullable Duration waitOf(String method, String written) {
-    return LeaderOnlyMethod.waitOf(
-        method, written, key -> config.getOptionalValue(key, String.class));
+    return GuardDeclaration.waitOf(method, written, this::key);
+  }
+
+  private Optional<String> key(String name) {
+    return config.getOptionalValue(name, String.class);
   }
 
   /** See {@link IgnoredWaits#check}. It takes the name before it is expanded. */
@@ -317,7 +322,7 @@ public class ElectionBeans {
   }
 
   private String expanded(String written) {
-    return NameTemplate.expand(written, key -> config.getOptionalValue(key, String.class));
+    return NameTemplate.expand(written, this::key);
   }
 
   private InjectableBean<?> bean(String written) {

@@ -54,6 +54,11 @@ public final class NameKinds {
     application = defaultName;
   }
 
+  /** Notes the name of a guarded method. */
+  public void add(GuardDeclaration method) {
+    addGuarded(method.election(), method.isExclusive(), method.description());
+  }
+
   /** Notes the name of a guarded method or class. An empty name is ignored. */
   public void addGuarded(String name, boolean isExclusive, String place) {
     if (!name.isEmpty()) {

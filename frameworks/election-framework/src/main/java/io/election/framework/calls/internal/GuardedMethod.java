@@ -1,15 +1,14 @@
-package io.election.framework.calls;
+package io.election.framework.calls.internal;
 
-import io.election.api.DurationFormat;
 import io.election.api.Election;
+import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
-import io.election.api.WaitAtMost;
 import io.election.api.internal.QuietElection;
 import io.election.api.log.QueuedLogger;
-import io.election.member.keys.StartRefusedException;
+import io.election.framework.calls.LeaderOnlyRules;
 import io.election.tasks.AsyncCall;
 import io.election.tasks.CallDenial;
 import io.election.tasks.CallNesting;
@@ -26,20 +25,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one {@link LeaderOnly} method from running where this replica does not lead. A hand-over
- * waits for the calls that run, see {@link GuardedCall}. Safe for use by any thread.
+ * Sends the calls of one {@link LeaderOnly} or {@link Exclusive} method to its {@linkplain Locks
+ * lock}, or checks that this replica leads. A hand-over waits for the calls that run, see {@link
+ * GuardedCall}. Safe for use by any thread.
  */
-public final class LeaderOnlyMethod {
+public final class GuardedMethod {
 
   private static final System.Logger LOG = QueuedLogger.create();
-  private static final String NOT_STARTED =
-      " does not run: the application has not started, so it has no locks yet";
   private static final Duration LOOK = Duration.ofMillis(20);
 
   private final AtomicBoolean hasSkipped = new AtomicBoolean();
@@ -54,26 +49,10 @@ public final class LeaderOnlyMethod {
   private final boolean isSkipped;
   private final String name;
   private final Election election;
-  private final OnDemand onDemand;
-  private volatile @Nullable Around around;
-
-  /**
-   * What the application says about the calls of a name on demand.
-   *
-   * @param waitAtMost null for the usual wait
-   * @param awaitsStart whether the name will be a lock when the application has started
-   * @param absence why the application does not campaign; empty if it does
-   * @param isFakeLock whether a test decides who holds the name as a lock
-   * @param hasParallelAsyncCalls the key {@code election.parallel-async-calls}
-   * @param isExclusive whether a call runs under the lock, or not at all (rule O13)
-   */
-  public record OnDemand(
-      @Nullable Duration waitAtMost,
-      BooleanSupplier awaitsStart,
-      Supplier<Optional<Reason>> absence,
-      BooleanSupplier isFakeLock,
-      BooleanSupplier hasParallelAsyncCalls,
-      BooleanSupplier isExclusive) {}
+  private final boolean isDeclaredExclusive;
+  private final @Nullable Duration wait;
+  private final Locks locks;
+  private final Around around;
 
   /** Runs the body of a call that leads, as a fence does. */
   public interface Around {
@@ -81,56 +60,23 @@ public final class LeaderOnlyMethod {
     @Nullable Object run(GuardedCall call, Callable<@Nullable Object> body) throws Exception;
   }
 
-  /**
-   * Describes a method that has passed the rules.
-   *
-   * @param name the expanded name of the election, for messages; empty for the default election
-   */
-  public LeaderOnlyMethod(
-      Method method,
-      OnFollower onFollower,
-      String name,
-      Election election,
-      LeaderOnlyRules rules,
-      OnDemand onDemand) {
+  /** Guards a method that has passed the rules. */
+  public GuardedMethod(GuardDeclaration declared, Election election, Locks locks, Around around) {
+    Method method = declared.method();
+    LeaderOnlyRules rules = declared.rules();
     this.description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
     this.returned = method.getReturnType();
     this.returnsStage = rules.isStage(returned);
     this.lateResult = rules.latePart(method).map(Class::getSimpleName).orElse("");
     this.isLazy = rules.escapesCall(returned);
     this.hidesResult = LeaderOnlyRules.hidesResult(returned);
-    this.isSkipped = onFollower == OnFollower.SKIP;
-    this.name = name;
+    this.isSkipped = declared.onFollower() == OnFollower.SKIP;
+    this.name = declared.election();
+    this.isDeclaredExclusive = declared.isExclusive();
+    this.wait = declared.waitAtMost();
     this.election = election;
-    this.onDemand = onDemand;
-  }
-
-  /**
-   * Reads the {@link WaitAtMost} of a method.
-   *
-   * @param keys the application's configuration, for expressions
-   * @return null if it has none
-   * @throws StartRefusedException if it is no duration
-   */
-  public static @Nullable Duration waitOf(
-      String method, String written, Function<String, Optional<String>> keys) {
-    try {
-      String text = NameTemplate.expandText(written, keys).strip();
-      return text.isEmpty() ? null : DurationFormat.parse(text);
-    } catch (IllegalArgumentException wrong) {
-      throw new StartRefusedException(
-          wrong,
-          "@WaitAtMost(\"%s\") on %s cannot be used: %s",
-          written,
-          method,
-          wrong.getMessage());
-    }
-  }
-
-  /** The same for an annotation, which may be missing. */
-  public static @Nullable Duration waitOf(
-      String method, @Nullable WaitAtMost annotation, Function<String, Optional<String>> keys) {
-    return annotation == null ? null : waitOf(method, annotation.value(), keys);
+    this.locks = locks;
+    this.around = around;
   }
 
   /**
@@ -144,7 +90,7 @@ public final class LeaderOnlyMethod {
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
     NameLock lock = lock();
     if (lock == null) {
-      if (!returnsStage && !onDemand.isExclusive().getAsBoolean()) {
+      if (!returnsStage && !isExclusive()) {
         awaitFirstDecision();
       }
       return call(beginUnderLeader(), body);
@@ -163,12 +109,12 @@ public final class LeaderOnlyMethod {
 
   private DirectCall request(NameLock lock, @Nullable Object context) {
     warnOfResult(lateResult, true);
-    return DirectCall.request(lock, election, description, onDemand.waitAtMost(), context);
+    return locks.request(election, lock, description, wait, context);
   }
 
   /** See {@link DirectCall#requestForBody}. */
   public DirectCall requestForBody(GuardedCall call) {
-    return DirectCall.requestForBody(call, onDemand.waitAtMost());
+    return DirectCall.requestForBody(call, locks.waitOf(wait));
   }
 
   /** Warns once of a result of this type, unless its name is empty. */
@@ -197,6 +143,11 @@ public final class LeaderOnlyMethod {
 
   private @Nullable NameLock lock() {
     return name.isEmpty() ? null : NameLock.onDemand(election);
+  }
+
+  /** O13: returns whether a call runs under the lock, or not at all. */
+  private boolean isExclusive() {
+    return isDeclaredExclusive || locks.kinds.isExclusive(name);
   }
 
   /** Returns whether a call has to ask for its name. */
@@ -237,9 +188,7 @@ public final class LeaderOnlyMethod {
     if (!call.leads()) {
       return call.endAfter(() -> onFollower(call), false);
     }
-    Around fence = around;
-    GuardedCall.Work<@Nullable Object, Exception> work =
-        fence == null ? body::call : () -> fence.run(call, body);
+    GuardedCall.Work<@Nullable Object, Exception> work = () -> around.run(call, body);
     return call.endAfter(() -> call.proceed(work), call.holdsName() && returnsStage);
   }
 
@@ -260,8 +209,8 @@ public final class LeaderOnlyMethod {
   }
 
   /**
-   * The same as {@link #begin} without blocking, for each subscription to a reactive result. A
-   * subscriber that gives up cancels it.
+   * Begins a call without blocking, for each subscription to a reactive result. A subscriber that
+   * gives up cancels it.
    *
    * @param context subscriptions that share this object run one after the other on demand
    */
@@ -272,15 +221,9 @@ public final class LeaderOnlyMethod {
         : request(lock, context).later();
   }
 
-  /** Begins a call and checks the lease. On demand, it waits for the name. */
-  public GuardedCall begin() {
-    NameLock lock = lock();
-    return lock == null ? beginUnderLeader() : request(lock, null).await();
-  }
-
   private GuardedCall beginUnderLeader() {
-    if (onDemand.isExclusive().getAsBoolean()) {
-      return beginWithoutLock();
+    if (isExclusive()) {
+      return locks.refuse(name, election, description);
     }
     GuardedCall call = GuardedCall.begin(election, description);
     if (call.leads()) {
@@ -291,31 +234,12 @@ public final class LeaderOnlyMethod {
     return call;
   }
 
-  /** O13: a leadership is no substitute for the lock. */
-  private GuardedCall beginWithoutLock() {
-    if (onDemand.isFakeLock().getAsBoolean()) {
-      String holder = "the test has given " + name + " to another replica";
-      return GuardedCall.busy(description, holder, election.leader().orElse(null));
-    }
-    Reason absence = onDemand.absence().get().orElse(null);
-    String cause;
-    if (absence == Reason.STOPPING) {
-      cause = "this replica is stopping";
-    } else if (absence != null) {
-      cause = "election.campaign=never";
-    } else if (onDemand.awaitsStart().getAsBoolean() || LeaderCalls.of(election) == null) {
-      cause = "the application has not started, so it has no locks yet";
-    } else {
-      cause = name + " has a lasting leader; give the lock a name of its own";
-    }
-    return GuardedCall.refused(description, cause, absence == null ? Reason.FOLLOWER : absence);
-  }
-
   private void logSkip() {
     Optional<String> run =
         Optional.ofNullable(LeaderCalls.of(election)).flatMap(LeaderCalls::workingRun);
-    if (onDemand.awaitsStart().getAsBoolean()) {
-      LOG.log(Level.WARNING, description + NOT_STARTED);
+    Optional<String> early = notStarted();
+    if (early.isPresent()) {
+      LOG.log(Level.WARNING, early.get());
     } else if (run.isPresent()) {
       hasSkipped.set(true);
       if (hasSkippedBesideRun.getAndSet(true)) {
@@ -350,7 +274,7 @@ public final class LeaderOnlyMethod {
                 new AsyncCall(
                     holder,
                     description,
-                    returned == void.class && !onDemand.hasParallelAsyncCalls().getAsBoolean()));
+                    returned == void.class && !locks.hasParallelAsyncCalls(name)));
   }
 
   /** Returns the failure of a call that does not lead; empty if it is skipped. Ask only once. */
@@ -358,9 +282,9 @@ public final class LeaderOnlyMethod {
     return isSkipped && CallDenial.skips(call) ? Optional.empty() : Optional.of(notLeader(call));
   }
 
-  /** Wraps the body of each {@link #call}. It must be set before the first one. */
-  public void wrap(Around wrapper) {
-    around = wrapper;
+  /** Returns the election of its name. */
+  public Election election() {
+    return election;
   }
 
   /** Names the method in the log. */
@@ -372,12 +296,17 @@ public final class LeaderOnlyMethod {
     return CallDenial.of(call).orElseGet(() -> asFollower(call)).failure();
   }
 
+  private Optional<String> notStarted() {
+    return locks.awaitedStart(name).map(cause -> description + " does not run: " + cause);
+  }
+
   private CallDenial asFollower(GuardedCall call) {
-    if (onDemand.awaitsStart().getAsBoolean()) {
-      return new CallDenial(description + NOT_STARTED, null, Reason.FOLLOWER, false);
+    Optional<String> early = notStarted();
+    if (early.isPresent()) {
+      return new CallDenial(early.get(), null, Reason.FOLLOWER, false);
     }
-    CallDenial denial = CallDenial.ofFollower(call, name, onDemand.absence().get().orElse(null));
-    return denial.reason() == Reason.FOLLOWER && onDemand.isFakeLock().getAsBoolean()
+    CallDenial denial = CallDenial.ofFollower(call, name, locks.absence().orElse(null));
+    return denial.reason() == Reason.FOLLOWER && locks.fakes.isFakeLock(name)
         ? new CallDenial(denial.message(), denial.holder(), Reason.BUSY, true)
         : denial;
   }

@@ -1,4 +1,4 @@
-package io.election.framework.calls;
+package io.election.framework.calls.internal;
 
 import io.election.tasks.GuardedCall;
 import java.util.concurrent.CancellationException;
@@ -18,10 +18,10 @@ public final class SubscribedCall {
    * Begins the call.
    *
    * @param around the call in the subscription's context, if there is one (rule J13)
-   * @param context see {@link LeaderOnlyMethod#beginLater}
+   * @param context see {@link GuardedMethod#beginLater}
    */
   public SubscribedCall(
-      LeaderOnlyMethod method, @Nullable GuardedCall around, @Nullable Object context)
+      GuardedMethod method, @Nullable GuardedCall around, @Nullable Object context)
       throws Exception {
     answer =
         around == null
@@ -40,7 +40,7 @@ public final class SubscribedCall {
   }
 
   /** Returns the failure that the subscriber of a stopped call gets (rule O8). */
-  public static CancellationException stopped(LeaderOnlyMethod method) {
+  public static CancellationException stopped(GuardedMethod method) {
     return new CancellationException(
         method.description() + " was stopped by an operator, or because it outlasted a drain");
   }

@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.fakes;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lock returns the election of that lock; empty while the fake decides
  */
-record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
+public record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
     implements Election, LeaderCalls.Awaited, QuietElection {
 
   private Election deciding() {
