@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>election.spring.boot.starter</module.name>
-    <slow.tests>SpringNeighboursTest,LockTableTest,LeaderListenerTest,JobThreadsAtStopTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,OuterTransactionTest,LockedRowsTest,AdminTest,ReleasedShopTest,ReleasedWarehouseTest,ReleasedBankTest,ReleasedTicketsTest,ReleasedDepotTest,ReleasedLibraryTest,ReleasedBakeryTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringOnDemandTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
+    <slow.tests>SpringNeighboursTest,LockTableTest,LeaderListenerTest,JobThreadsAtStopTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,OuterTransactionTest,HeldEntitiesTest,LockedRowsTest,AdminTest,ReleasedShopTest,ReleasedWarehouseTest,ReleasedBankTest,ReleasedTicketsTest,ReleasedDepotTest,ReleasedLibraryTest,ReleasedBakeryTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringOnDemandTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
     <smoke.tests>SpringContractTest,ReleasedShopTest,ReleasedBankTest,ReleasedTicketsTest,MessageListenersTest</smoke.tests>
     <medium.tests>MessageListenersTest,ReleasedBankTest,ReleasedTicketsTest,SpringContractTest,UnusableDatabaseTest</medium.tests>
     <!-- The jar is compiled against the older line, and runs on both. -->
@@ -135,6 +135,12 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-context-support</artifactId>
       <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.persistence</groupId>
+      <artifactId>org.eclipse.persistence.jpa</artifactId>
+      <version>4.0.8</version>
       <scope>test</scope>
     </dependency>
     <dependency>

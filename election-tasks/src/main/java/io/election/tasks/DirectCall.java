@@ -81,7 +81,9 @@ public final class DirectCall {
       if (inner == null && !lock.container.admitsLock()) {
         request.answer.complete(request.denied(lock.left(description)));
       } else if (inner == null) {
-        lock.container.checkTransaction(lock.name, description);
+        if (!lock.isKeptForTransaction()) {
+          lock.container.checkTransaction(lock.name, description);
+        }
         followsSibling = lock.add(request, context);
         Objects.requireNonNull(request.hold).keepForTransaction();
       } else {

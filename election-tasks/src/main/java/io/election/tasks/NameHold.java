@@ -120,6 +120,10 @@ final class NameHold {
             || (other instanceof GuardedCall earlier && equals(earlier.hold())));
   }
 
+  boolean isKeptFor(Object thread) {
+    return state == State.HELD && thread.equals(transaction);
+  }
+
   /** Queues a request, and returns whether a sibling is ahead of it. */
   boolean add(CallRequest request) {
     calls.removeIf(GuardedCall::hasEnded);

@@ -105,6 +105,13 @@ public final class NameLock {
     }
   }
 
+  /** Returns whether the calling thread's transaction has the name from an earlier call. */
+  boolean isKeptForTransaction() {
+    synchronized (runs) {
+      return holds.stream().anyMatch(hold -> hold.isKeptFor(campaign.caller()));
+    }
+  }
+
   /**
    * Adds a request to the hold of its siblings or to a new one, and returns whether one is ahead.
    */

@@ -3,16 +3,21 @@ package org.acme;
 import static org.acme.Contexts.await;
 import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
 import io.election.layers.JobBackend;
+import jakarta.transaction.Status;
+import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +33,7 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.event.TransactionalEventListenerFactory;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
@@ -242,6 +248,61 @@ class OuterTransactionTest {
               new JdbcTemplate(snapshots).execute("SELECT 1");
               shop.sell(() -> {});
             });
+
+    assertThat(logged(output, REMEDY)).isEmpty();
+  }
+
+  /** Returns a new data source whose connections have no auto-commit, as in JTA. */
+  private static DataSource manualCommits() {
+    return new DriverManagerDataSource("jdbc:h2:mem:;AUTOCOMMIT=OFF");
+  }
+
+  private static void inTransactionOf(DataSource database, Runnable work) {
+    new TransactionTemplate(new DataSourceTransactionManager(database))
+        .executeWithoutResult(open -> work.run());
+  }
+
+  @Test
+  void transactionsOnTwoDataSourcesGetOneWarning(CapturedOutput output) {
+    for (int call = 0; call < 2; call++) {
+      inTransactionOf(
+          manualCommits(), () -> inTransactionOf(manualCommits(), () -> shop.sell(() -> {})));
+    }
+
+    assertThat(logged(output, REMEDY))
+        .singleElement()
+        .asString()
+        .endsWith(
+            "Shop.sell() takes the lock stock inside transactions on several data sources, so the lock ends with the innermost one and updates in an outer one may be lost; "
+                + REMEDY);
+  }
+
+  @Test
+  void lockThatTheOuterTransactionKeepsGetsNoWarning(CapturedOutput output) {
+    inTransactionOf(
+        manualCommits(),
+        () -> {
+          shop.sell(() -> {});
+          inTransactionOf(manualCommits(), () -> shop.sell(() -> {}));
+        });
+
+    assertThat(logged(output, REMEDY)).isEmpty();
+  }
+
+  @Test
+  void connectionsThatAreMerelyBoundAreNoTransactions(CapturedOutput output) throws Exception {
+    Runnable readAndSell =
+        () -> {
+          new JdbcTemplate(manualCommits()).execute("SELECT 1");
+          new JdbcTemplate(manualCommits()).execute("SELECT 1");
+          shop.sell(() -> {});
+        };
+    UserTransaction jta = mock(UserTransaction.class);
+    when(jta.getStatus()).thenReturn(Status.STATUS_NO_TRANSACTION, Status.STATUS_ACTIVE);
+
+    inTransactionOf(manualCommits(), readAndSell);
+    new TransactionTemplate(new JtaTransactionManager(jta))
+        .executeWithoutResult(open -> readAndSell.run());
 
     assertThat(logged(output, REMEDY)).isEmpty();
   }

@@ -60,7 +60,7 @@ public interface Container {
 
   /**
    * Warns if the calling thread's transaction defeats the lock that it is about to ask for. It is
-   * not called for an inner call, and an exception fails the call.
+   * not called for an inner call, or if the transaction has that lock. An exception fails the call.
    *
    * @param lock the name of the lock
    * @param call the description of a guarded method or of an exclusive task

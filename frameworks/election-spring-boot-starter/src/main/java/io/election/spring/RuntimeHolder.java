@@ -155,6 +155,10 @@ final class RuntimeHolder implements AutoCloseable {
                 "org.springframework.jdbc.datasource.ConnectionHolder", getClass().getClassLoader())
             ? new SpringIsolation()
             : null;
+    private final boolean hasHibernate =
+        ClassUtils.isPresent("org.hibernate.Session", getClass().getClassLoader())
+            && ClassUtils.isPresent(
+                "org.springframework.orm.jpa.EntityManagerHolder", getClass().getClassLoader());
     private final OuterTransactions outer = new OuterTransactions();
 
     @Override
@@ -163,6 +167,12 @@ final class RuntimeHolder implements AutoCloseable {
         outer.warnOfReactive(lock, call);
       } else if (isolation != null) {
         outer.checkIsolation(lock, call, isolation.ofThisThread());
+        if (SpringIsolation.hasSeveralTransactions()) {
+          outer.warnOfSeveralDataSources(lock, call);
+        }
+      }
+      if (hasHibernate) {
+        HeldEntities.check(outer, lock, call);
       }
     }
 

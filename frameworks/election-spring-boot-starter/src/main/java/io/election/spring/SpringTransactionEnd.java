@@ -11,9 +11,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Tells the end of a transaction. Loaded only where {@code spring-tx} is. */
 record SpringTransactionEnd(CompletableFuture<Void> end, TransactionEnd ofLocks)
     implements TransactionSynchronization {
+
+  /** Returns whether the thread has a transaction that has not ended. */
+  static boolean isAhead() {
+    // A listener that runs after the commit has a transaction, but no synchronization.
+    return TransactionSynchronizationManager.isActualTransactionActive()
+        && TransactionSynchronizationManager.isSynchronizationActive();
+  }
+
   static Optional<CompletionStage<Void>> ofThisThread() {
-    if (!TransactionSynchronizationManager.isActualTransactionActive()
-        || !TransactionSynchronizationManager.isSynchronizationActive()) {
+    if (!isAhead()) {
       return Optional.empty();
     }
     // Only adjacent locks share an end. Spring runs callbacks in this order, and one that was
