@@ -44,6 +44,8 @@ final class BootBuild {
     PLAIN,
     /** A web server, Actuator, the driver of SQLite too, and {@code Workload} as its job. */
     WORKLOAD,
+    /** Spring MVC and JPA with Boot's defaults, and {@code WebShop}. */
+    JPA,
     FLYWAY,
     LIQUIBASE,
     /** A database, a message listener and ActiveMQ's broker. */
@@ -146,6 +148,8 @@ final class BootBuild {
             TESTS_OF_STARTER.resolve("org/acme").resolve(test),
             project.resolve("src/test/java/org/acme"));
       }
+    } else if (variant.kind() == Kind.JPA) {
+      copy(SOURCES.resolve("WebShop.java"), project.resolve("src/main/java/org/acme"));
     } else if (variant.kind() == Kind.FORWARDING) {
       String guide =
           Files.readString(OutsideBuild.ROOT.resolve("docs/howto/forward-to-the-leader.md"));
@@ -210,6 +214,7 @@ final class BootBuild {
                   starter + (isBoot3 ? "-web" : "-webmvc"),
                   starter + "-actuator",
                   "org.xerial:sqlite-jdbc");
+          case JPA -> List.of(starter + (isBoot3 ? "-web" : "-webmvc"), starter + "-data-jpa");
           case PLAIN, BARE -> List.of();
           case FLYWAY ->
               List.of(
@@ -239,6 +244,9 @@ final class BootBuild {
                   starter + "-test",
                   "org.springframework:spring-context-support",
                   "org.quartz-scheduler:quartz",
+                  "org.springframework:spring-orm",
+                  "org.hibernate.orm:hibernate-core",
+                  "org.eclipse.persistence:org.eclipse.persistence.jpa:5.0.0",
                   starter + "-actuator",
                   starter + "-webmvc",
                   starter + "-security",
@@ -261,11 +269,11 @@ final class BootBuild {
 
   private static String element(String artifact, String ourVersion) {
     String[] parts = artifact.split(":", -1);
+    String stated = parts.length > 2 ? parts[2] : "";
+    String version = parts[0].equals("io.election") ? ourVersion : stated;
     return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>"
         .formatted(
-            parts[0],
-            parts[1],
-            parts[0].equals("io.election") ? "<version>" + ourVersion + "</version>" : "");
+            parts[0], parts[1], version.isEmpty() ? "" : "<version>" + version + "</version>");
   }
 
   Path jar(Variant variant) {
