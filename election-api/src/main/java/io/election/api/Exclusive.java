@@ -17,7 +17,8 @@ import java.lang.annotation.Target;
  *
  * <p>The lock covers a call through the bean: the method's body, its transaction, and a future or a
  * reactive result that the framework follows. Other work that the method starts or returns runs
- * without the lock.
+ * without the lock. Load a JPA entity only inside the lock, because one that the caller has loaded
+ * may be old.
  *
  * <p>A scheduled method is a job: each firing waits for the lock, and runs on one replica. See
  * {@link JobOptions}. A direct call waits for a busy lock only briefly; see {@link WaitAtMost}. A

@@ -11,7 +11,8 @@ import java.sql.SQLException;
 public interface Fence {
 
   /**
-   * Checks the token with one statement and commits, or else rolls the transaction back.
+   * Checks the token with one statement and commits, or else rolls the transaction back. With JPA,
+   * use {@link #check}, because the changes that it writes after this commit are not fenced.
    *
    * @throws NotLeaderException if a successor has raised the fence, or the fence's run has no lease
    */
