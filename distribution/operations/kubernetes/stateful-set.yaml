@@ -95,16 +95,20 @@ spec:
             # would not be heard for so long.
             - name: QUARKUS_VERTX_RESOLVER_CACHE_MAX_TIME_TO_LIVE
               value: "5"
-            # Keep this above JAVA_TOOL_OPTIONS, because a variable can refer only to earlier ones.
+            # Keep this above JDK_JAVA_OPTIONS, because a variable can refer only to earlier ones.
             - name: MEMORY_LIMIT
               valueFrom:
                 resourceFieldRef:
                   resource: limits.memory
             # The heap is half of the memory limit below. 256 MiB have room for 100,000 named elections.
+            # Add your own options here.
+            - name: JAVA_TOOL_OPTIONS
+              value: -XX:MaxRAMPercentage=50
             # Some JVMs cannot read the limit on a kernel without cgroup v1 (JDK-8349988), so MaxRAM states it.
             # Java plans to drop that flag, and must then still start.
-            - name: JAVA_TOOL_OPTIONS
-              value: -XX:+IgnoreUnrecognizedVMOptions -XX:MaxRAM=$(MEMORY_LIMIT) -XX:MaxRAMPercentage=50
+            # Do not patch this variable: Kustomize would move it above MEMORY_LIMIT.
+            - name: JDK_JAVA_OPTIONS
+              value: -XX:+IgnoreUnrecognizedVMOptions -XX:MaxRAM=$(MEMORY_LIMIT)
           # Who leads has no part in any of these: a leader-only readiness would stop every rolling update.
           startupProbe:
             httpGet:

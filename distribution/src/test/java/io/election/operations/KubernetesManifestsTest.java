@@ -156,7 +156,7 @@ class KubernetesManifestsTest {
     long limitMiB =
         node.getResources().getLimits().get("memory").getNumericalAmount().longValue() >> 20;
 
-    assertThat(variable("JAVA_TOOL_OPTIONS").getValue()).endsWith(" -XX:MaxRAMPercentage=50");
+    assertThat(variable("JAVA_TOOL_OPTIONS").getValue()).isEqualTo("-XX:MaxRAMPercentage=50");
     assertThat(OperationsFiles.read("systemd/election@.service"))
         .contains("-Xmx" + limitMiB / 2 + "m ");
   }

@@ -110,25 +110,28 @@ final class Kubernetes implements Server {
     process.await(this::isReady);
   }
 
-  /** Starts one of the controllers of Kubernetes, which runs until this is closed. */
-  void startController(String name) throws IOException {
-    Path kubeconfig =
-        Files.writeString(
-            directory.resolve("kubeconfig"),
-            """
+  /** Returns a file with which a program of Kubernetes acts as the administrator. */
+  Path kubeconfig() throws IOException {
+    return Files.writeString(
+        directory.resolve("kubeconfig"),
+        """
             current-context: test
             contexts: [{name: test, context: {cluster: test, user: test}}]
             clusters:
               - {name: test, cluster: {server: "https://127.0.0.1:PORT", insecure-skip-tls-verify: true}}
             users: [{name: test, user: {token: TOKEN}}]
             """
-                .replace("PORT", String.valueOf(port))
-                .replace("TOKEN", ADMINISTRATOR));
+            .replace("PORT", String.valueOf(port))
+            .replace("TOKEN", ADMINISTRATOR));
+  }
+
+  /** Starts one of the controllers of Kubernetes, which runs until this is closed. */
+  void startController(String name) throws IOException {
     controllers.add(
         new LoggedProcess(
             List.of(
                 "kube-controller-manager",
-                "--kubeconfig=" + kubeconfig,
+                "--kubeconfig=" + kubeconfig(),
                 "--controllers=" + name,
                 "--leader-elect=false",
                 "--secure-port=0"),
