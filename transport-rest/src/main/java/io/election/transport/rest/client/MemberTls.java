@@ -6,6 +6,7 @@ import io.election.api.internal.CertificateChoice;
 import io.election.api.internal.CertificateChoice.Candidate;
 import io.election.api.internal.MemberTrust;
 import io.election.api.internal.PemTls;
+import io.election.api.log.QueuedLogger;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.TransportSettings;
 import io.election.http.access.TlsFiles;
@@ -16,6 +17,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import jakarta.inject.Singleton;
 import java.io.ByteArrayInputStream;
+import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
@@ -48,6 +51,8 @@ class MemberTls {
 
   static final String KEY = "election.security.tls-configuration";
 
+  private static final System.Logger LOG = QueuedLogger.create();
+
   private final TlsConfigurationRegistry registry;
   private final Vertx vertx;
 
@@ -55,6 +60,8 @@ class MemberTls {
   private final Map<String, TlsConfiguration> inUse = new ConcurrentHashMap<>();
 
   private final PeerIdentities identities;
+
+  private volatile List<String> warnings = List.of();
 
   MemberTls(TlsConfigurationRegistry registry, Vertx vertx, PeerIdentities identities) {
     this.registry = registry;
@@ -101,9 +108,19 @@ class MemberTls {
     TlsConfiguration offered = checked(name, nodeId, file);
     TlsConfiguration keys =
         choice.choose(
-            new Candidate<>(file, ownChain(offered, nodeId), offered),
+            new Candidate<>(file, chainOf(offered, ownLeaf(offered, nodeId)), offered),
             new MemberTrust(x509(certificates(offered.getTrustStore())), revocations(offered)));
     inUse.put(name, new TlsSnapshot(keys, offered));
+    List<String> logged = warnings;
+    warnings = SecondKeys.warnings(file, keys.getKeyStore(), ownLeaves(keys, nodeId));
+    warnings.stream()
+        .filter(warning -> !logged.contains(warning))
+        .forEach(warning -> LOG.log(Level.WARNING, warning));
+  }
+
+  /** Returns what is wrong with the keys that were adopted last. */
+  List<String> warnings() {
+    return warnings;
   }
 
   /** Returns the trial for a server that uses BoringSSL, or else the JDK. */
@@ -155,14 +172,18 @@ class MemberTls {
     return tls;
   }
 
-  /** The certificate that says who this node is, followed by its issuers. */
-  List<X509Certificate> chain(String name, int nodeId) {
+  /** Each certificate that says who this node is, followed by its issuers. TLS may show any. */
+  List<X509Certificate> chains(String name, int nodeId) {
     TlsConfiguration tls = usable(name, nodeId);
-    return PemTls.withIssuer(ownChain(tls, nodeId), x509(certificates(tls.getTrustStore())));
+    List<X509Certificate> authorities = x509(certificates(tls.getTrustStore()));
+    return Stream.concat(Stream.of(ownLeaf(tls, nodeId)), ownLeaves(tls, nodeId).stream())
+        .flatMap(leaf -> PemTls.withIssuer(chainOf(tls, leaf), authorities).stream())
+        .distinct()
+        .toList();
   }
 
-  private List<X509Certificate> ownChain(TlsConfiguration tls, int nodeId) {
-    return chainOf(tls, ownLeaf(tls, nodeId).orElseGet(() -> own(tls).get(0)));
+  private X509Certificate ownLeaf(TlsConfiguration tls, int nodeId) {
+    return ownLeaves(tls, nodeId).stream().findFirst().orElseGet(() -> own(tls).get(0));
   }
 
   private static List<X509Certificate> chainOf(TlsConfiguration tls, X509Certificate leaf) {
@@ -217,7 +238,7 @@ class MemberTls {
               name,
               name));
     }
-    if (ownLeaf(tls, nodeId).isEmpty()) {
+    if (ownLeaves(tls, nodeId).isEmpty()) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
@@ -270,11 +291,12 @@ class MemberTls {
     return new MemberCertificate(certificate).description();
   }
 
-  private Optional<X509Certificate> ownLeaf(TlsConfiguration tls, int nodeId) {
+  private List<X509Certificate> ownLeaves(TlsConfiguration tls, int nodeId) {
     return own(tls).stream()
         .sorted(Comparator.comparing(leaf -> !new MemberCertificate(leaf).names(nodeId)))
         .filter(leaf -> identities.members().acceptOwn(new MemberCertificate(leaf), nodeId))
-        .findFirst();
+        .distinct()
+        .toList();
   }
 
   static List<X509Certificate> own(TlsConfiguration tls) {

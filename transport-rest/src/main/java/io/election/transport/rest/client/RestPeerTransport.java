@@ -123,7 +123,7 @@ final class RestPeerTransport implements PeerTransport {
     return settings
         .security()
         .tlsConfiguration()
-        .map(name -> tls.chain(name, settings.nodeId()))
+        .map(name -> tls.chains(name, settings.nodeId()))
         .orElse(List.of());
   }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.eclipse.microprofile.config.Config;
 
@@ -114,7 +115,10 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   }
 
   private List<String> warnings() {
-    return watches.stream().flatMap(watch -> watch.warning().stream()).distinct().toList();
+    return Stream.concat(
+            watches.stream().flatMap(watch -> watch.warning().stream()), tls.warnings().stream())
+        .distinct()
+        .toList();
   }
 
   /**
