@@ -72,6 +72,7 @@ final class SecuredCluster implements AutoCloseable {
 
   private final Path directory;
   private final Way way;
+  private final String ending;
   private final List<Integer> ports = new ArrayList<>(Ports.consecutive(ALL.size()));
   private final NodeProcesses running = new NodeProcesses();
   private final StartedProcesses others = new StartedProcesses();
@@ -82,12 +83,20 @@ final class SecuredCluster implements AutoCloseable {
   private HttpClient probes = TlsClient.anonymous(authority.certificate());
 
   SecuredCluster(Path directory, Way way) {
+    this(directory, way, "");
+  }
+
+  /**
+   * @param ending follows each host in addresses, but not in certificates
+   */
+  SecuredCluster(Path directory, Way way, String ending) {
+    this.ending = ending;
     this.directory = directory;
     this.way = way;
     write(
         "hosts",
         ALL.stream()
-            .map(id -> "127.0.0.1 n" + id + ".test\n")
+            .map(id -> "127.0.0.1 n" + id + ".test" + ending + "\n")
             .collect(Collectors.joining("", "127.0.0.1 localhost\n", "")));
     write("secret", SECRET);
     write("roles", "ada=admin\nshop=elect\n");
@@ -167,7 +176,7 @@ final class SecuredCluster implements AutoCloseable {
   }
 
   String address(int id) {
-    return host(id) + ":" + ports.get(id - 1);
+    return host(id) + ending + ":" + ports.get(id - 1);
   }
 
   String loopbackAddress(int id) {

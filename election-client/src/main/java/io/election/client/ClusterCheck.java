@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.internal.ConnectionFault;
+import io.election.api.internal.HostNames;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.internal.http.StandIn;
@@ -112,7 +113,7 @@ record ClusterCheck(
         .member(status.nodeId())
         .map(NodeStatus.Member::address)
         .flatMap(address -> Survey.urlOfMember(address, url))
-        .filter(own -> own.getHost().equalsIgnoreCase(url.getHost()))
+        .filter(own -> HostNames.areSame(own.getHost(), url.getHost()))
         .isPresent();
   }
 

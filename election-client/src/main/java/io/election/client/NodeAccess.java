@@ -4,6 +4,7 @@ import io.election.api.file.Pem;
 import io.election.api.file.Reloading;
 import io.election.api.file.SecretFile;
 import io.election.api.file.TextFile;
+import io.election.api.internal.HostNames;
 import io.election.api.internal.PemTls;
 import io.election.api.transport.Loopback;
 import io.election.api.transport.SharedSecret;
@@ -339,7 +340,7 @@ public final class NodeAccess {
       }
       if (!serverName.isEmpty()) {
         SSLParameters named = new SSLParameters();
-        named.setServerNames(List.of(new SNIHostName(serverName.replaceFirst("\\.$", ""))));
+        named.setServerNames(List.of(new SNIHostName(HostNames.normalized(serverName))));
         builder.sslParameters(named);
       }
       client = builder.build();

@@ -77,6 +77,12 @@ class MemberNamesTest {
   }
 
   @Test
+  void aFinalDotDoesNotCount() {
+    assertThat(names.admits(MEMBER, statusOf("n1.test.:7101"))).isTrue();
+    assertThat(names.admits(MEMBER, statusOf("n1.test.other.:7101"))).isFalse();
+  }
+
+  @Test
   void aFurtherAddressNeedsANewProofOnceTheMemberIsAtTheFirst() {
     InetAddress further = InetAddress.getLoopbackAddress();
     names.passed(MEMBER, further);

@@ -2,6 +2,7 @@ package io.election.kubernetes;
 
 import io.election.api.internal.HostAddress;
 import io.election.api.internal.HostAddress.BlockingResolver;
+import io.election.api.internal.HostNames;
 import io.election.api.internal.OtherAddresses;
 import io.election.api.internal.OtherAddresses.NotServed;
 import io.election.api.thread.DaemonThreads;
@@ -264,7 +265,7 @@ final class JdkConnections
       }
       if (name != null) {
         // At an IP address, the JDK announces this name and checks the certificate by it.
-        tls.setServerNames(List.of(new SNIHostName(name.replaceFirst("\\.$", ""))));
+        tls.setServerNames(List.of(new SNIHostName(HostNames.normalized(name))));
       }
       jdk.sslParameters(tls);
       if (isDirect) {

@@ -1,5 +1,6 @@
 package io.election.api.transport;
 
+import io.election.api.internal.HostNames;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
@@ -50,18 +51,19 @@ public final class MemberCertificate {
   }
 
   /**
-   * Whether a host name or an IP address is among its subject alternative names.
+   * Whether a host name or an IP address is among its subject alternative names. Neither the case
+   * nor a final dot counts.
    *
    * @param byWildcard whether {@code *} may stand for the first label of a name
    */
   public boolean covers(String host, boolean byWildcard) {
     boolean isAddress = host.matches("[0-9.]+|.*:.*");
-    String exact = host.contains(":") ? fullForm(host) : host;
+    String exact = host.contains(":") ? fullForm(host) : HostNames.normalized(host);
     String wildcard = byWildcard ? exact.replaceFirst("^[^.]+\\.", "*.") : exact;
     return alternativeNames().stream()
         .filter(name -> name.get(0).equals(isAddress ? IP_ADDRESS : DNS_NAME))
         .map(name -> (String) name.get(1))
-        .anyMatch(name -> name.equalsIgnoreCase(exact) || name.equalsIgnoreCase(wildcard));
+        .anyMatch(name -> HostNames.areSame(name, exact) || HostNames.areSame(name, wildcard));
   }
 
   /** The brackets rule out a name look-up. */

@@ -41,6 +41,27 @@ class MemberIdentitiesTest {
 
   @ParameterizedTest
   @CsvSource({
+    "a.shop.test, false, true, false",
+    "a.shop.test., false, true, false",
+    "B.shop.test, false, false, true",
+    "*.shop.test, false, false, false",
+    "*.shop.test, true, true, true",
+    "*.test, true, false, false",
+    "a.shop.test b.shop.test, false, false, true"
+  })
+  void aHostWithAFinalDotHasTheCertificateOfTheHostWithoutIt(
+      String names, boolean hasSecret, boolean isOwn, boolean isNodeTwo) {
+    List<Member> dotted =
+        List.of(Member.of(1, "a.shop.test.:7101"), Member.of(2, "b.shop.test.:7101"));
+    MemberIdentities identities = new MemberIdentities("shop", dotted, List.of(), hasSecret);
+
+    assertThat(identities.acceptOwn(of("a.shop.test"), 1)).isTrue();
+    assertThat(identities.acceptOwn(of(names), 1)).isEqualTo(isOwn);
+    assertThat(identities.identifies(of(names), 2)).isEqualTo(isNodeTwo);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "a.shop.test, b.shop.test, false, true",
     "a.shop.test, node-2, false, true",
     "a.shop.test, a.shop.test, true, false",
