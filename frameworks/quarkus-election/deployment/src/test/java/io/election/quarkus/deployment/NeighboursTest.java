@@ -10,6 +10,8 @@ import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.NotLeaderException;
+import io.election.api.WaitAtMost;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.log.LogQueue;
 import io.election.layers.JobBackend;
@@ -34,6 +36,7 @@ import io.smallrye.faulttolerance.api.AsynchronousNonBlocking;
 import io.smallrye.faulttolerance.api.Guard;
 import io.smallrye.faulttolerance.api.RateLimit;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import jakarta.annotation.Priority;
@@ -261,6 +264,25 @@ class NeighboursTest {
     CompletionStage<Void> lateEndless(Runnable body) {
       body.run();
       return new CompletableFuture<>();
+    }
+
+    @Exclusive("postponed")
+    @Postponed
+    CompletionStage<Boolean> postponedStage() {
+      return CompletableFuture.completedFuture(LeaderCall.current().mayWork());
+    }
+
+    @Exclusive("postponed")
+    @Postponed
+    Uni<Boolean> postponedUni() {
+      return Uni.createFrom().item(LeaderCall.current().mayWork());
+    }
+
+    @Exclusive("postponed")
+    @WaitAtMost("1ms")
+    @Postponed
+    Uni<Boolean> impatientUni() {
+      return Uni.createFrom().item(true);
     }
 
     @Exclusive("fallback")
@@ -671,13 +693,15 @@ class NeighboursTest {
   @Interceptor
   @Priority(Interceptor.Priority.APPLICATION)
   static class Postponing {
-    static final CompletableFuture<InvocationContext> REST = new CompletableFuture<>();
+    static final BlockingQueue<InvocationContext> REST = new LinkedBlockingQueue<>();
 
     @AroundInvoke
     @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the future.
     Object postpone(InvocationContext context) {
-      REST.complete(context);
-      return CompletableFuture.completedFuture(null);
+      REST.add(context);
+      return context.getMethod().getReturnType() == Uni.class
+          ? Uni.createFrom().nullItem()
+          : CompletableFuture.completedFuture(null);
     }
   }
 
@@ -763,10 +787,53 @@ class NeighboursTest {
     CompletableFuture<Boolean> mayWork = new CompletableFuture<>();
     await(shop().lateEndless(() -> mayWork.complete(LeaderCall.current().mayWork())));
 
-    Postponing.REST.join().proceed();
+    Postponing.REST.remove().proceed();
 
     assertThat(mayWork).succeedsWithin(PATIENCE).isEqualTo(true);
     assertFree("late-endless");
+  }
+
+  @Test
+  void lateBodiesWaitForTheirLockWithoutBlockingAnEventLoop() throws Exception {
+    join(shop().impatientUni());
+    await(shop().postponedStage());
+    join(shop().postponedUni());
+
+    List<CompletableFuture<?>> waiting =
+        bean(Elections.class)
+            .callExclusively(
+                "postponed",
+                () -> {
+                  assertThatThrownBy(proceedOnEventLoop()::join)
+                      .hasCauseInstanceOf(NotLeaderException.class);
+                  List<CompletableFuture<?>> both =
+                      List.of(proceedOnEventLoop(), proceedOnEventLoop());
+                  assertThat(both).noneMatch(Future::isDone);
+                  return both;
+                });
+
+    for (CompletableFuture<?> mayWork : waiting) {
+      assertThat(mayWork).succeedsWithin(PATIENCE).isEqualTo(true);
+    }
+    assertFree("postponed");
+  }
+
+  /** Goes on with the oldest postponed call, and returns its result. */
+  private static CompletableFuture<?> proceedOnEventLoop() throws Exception {
+    CompletableFuture<Object> returned = new CompletableFuture<>();
+    bean(Vertx.class)
+        .runOnContext(
+            now -> {
+              try {
+                returned.complete(Postponing.REST.remove().proceed());
+              } catch (Exception failure) {
+                returned.completeExceptionally(failure);
+              }
+            });
+    Object result = returned.get(1, TimeUnit.MINUTES);
+    return result instanceof Uni<?> work
+        ? subscribe(work)
+        : ((CompletionStage<?>) result).toCompletableFuture();
   }
 
   /** The wait is shorter than {@code election.cancelled-call-time}. */
