@@ -82,11 +82,11 @@ class Boot4NeighboursTest {
     Shop shop = context.getBean(Shop.class);
     NeighbourTable table =
         new NeighbourTable()
-            .excludes("@Retryable", shop::retryable)
-            .excludes("@ConcurrencyLimit on a method", shop::limited)
+            .blocks("@Retryable", "retryable", shop::retryable)
+            .blocks("@ConcurrencyLimit on a method", "limit", shop::limited)
             .warns("@ConcurrencyLimit on a class", "SharedLimit.restock()", "move that annotation");
 
-    table.assertBodiesNeverOverlap();
+    table.assertBodiesNeverOverlap(SpringNeighboursTest.callers(context));
     table.assertWarnings(SpringNeighboursTest.warnings(output));
 
     // Each attempt has a token of its own, so the retry stands outside the lock.

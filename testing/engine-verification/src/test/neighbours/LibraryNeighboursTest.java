@@ -105,6 +105,7 @@ class LibraryNeighboursTest {
     @Exclusive("pool")
     @Bulkhead(name = "pool", type = Bulkhead.Type.THREADPOOL)
     public CompletableFuture<Integer> onPool(Body body) {
+      body.race().holdBody();
       body.run();
       return CompletableFuture.completedFuture(1);
     }
@@ -230,15 +231,15 @@ class LibraryNeighboursTest {
       NeighbourTable table =
           new NeighbourTable()
               .excludes("@Retryable of Spring Retry", shop::retryable)
-              .excludes("@Retry", shop::retry)
-              .excludes("the fallback of @CircuitBreaker", shop::breaker)
-              .excludes("@RateLimiter and @Bulkhead", shop::limited)
-              .excludes("@Bulkhead with a thread pool", body -> await(shop.onPool(body)))
+              .blocks("@Retry", "retry", shop::retry)
+              .blocks("the fallback of @CircuitBreaker", "breaker", shop::breaker)
+              .blocks("@RateLimiter and @Bulkhead", "rate", shop::limited)
+              .races("@Bulkhead with a thread pool", "pool", body -> holdingCall(shop.onPool(body), body))
               .excludes(
                   "@TimeLimiter on the caller",
                   TimeoutException.class,
                   body -> await(customer.order(body)))
-              .excludes("a default method of a repository", context.getBean(Items.class)::sell)
+              .blocks("a default method of a repository", "repository", context.getBean(Items.class)::sell)
               .excludes("a blocking endpoint", body -> get(server + "/blocking", body))
               .excludes("an endpoint with a future", body -> get(server + "/future", body))
               .excludes("an endpoint with a Mono", body -> get(server + "/mono", body))
@@ -246,7 +247,7 @@ class LibraryNeighboursTest {
               .warns("@TimeLimiter with a thread pool", "Shop.timedOnPool()", "on a caller")
               .warns("@TimeLimiter with a future", "Shop.timed()", "on a caller");
 
-      table.assertBodiesNeverOverlap();
+      table.assertBodiesNeverOverlap(SpringNeighboursTest.callers(context));
       table.assertWarnings(SpringNeighboursTest.warnings(output));
 
       // Both attempts and the fallback have one token, so they stand inside the lock.
@@ -257,6 +258,12 @@ class LibraryNeighboursTest {
       shop.tokensOfRetry(ofRetry);
       assertThat(ofRetry).hasSize(3).containsOnly(ofRetry.get(0));
     }
+  }
+
+  /** The call lasts until its future has ended, so the order can be forced from outside. */
+  private static CompletableFuture<?> holdingCall(CompletableFuture<?> result, Body body) {
+    body.race().holdCall();
+    return result;
   }
 
   @EnableAutoConfiguration
