@@ -69,7 +69,8 @@ class CdiNeighboursTest {
         .warns("@Asynchronous, @Timeout", "$Shop.slowStage()", remedy)
         .warns("@AsynchronousNonBlocking, @Timeout", "$Shop.nonBlocking()", remedy)
         .warns("@Asynchronous on the class", "$AsynchronousShop.future()", remedy)
-        .returnsLater("a stage", "stage", body -> bean(Shop.class).stage(body))
+        .returnsLater(
+            "a stage", "stage", body -> bean(Shop.class).stage(body).toCompletableFuture())
         .refuses("a publisher", "$Feed.prices()", "return a CompletionStage", Feed.class)
         .excludes("@ActivateRequestContext", body -> bean(Shop.class).inRequest(body))
         .blocks("@Observes", "observer", body -> container.getBeanManager().getEvent().fire(body))

@@ -111,7 +111,7 @@ public final class Callers {
   }
 
   private void call(Cell cell, Body body, Body.Counter other) throws Exception {
-    AtomicReference<@Nullable Object> result = new AtomicReference<>();
+    AtomicReference<@Nullable Future<?>> result = new AtomicReference<>();
     surround(
         cell,
         () -> {

@@ -38,8 +38,8 @@ public final class NeighbourTable {
 
   /** Calls the locked method of a row, and leaves it to the table to await the result. */
   public interface Start {
-    /** Makes one call, and returns its future or stage. */
-    @Nullable Object call(Body body) throws Exception;
+    /** Makes one call, and returns its result. */
+    @Nullable Future<?> call(Body body) throws Exception;
   }
 
   private record Excluding(String name, @Nullable Class<?> heard, Caller caller) {}

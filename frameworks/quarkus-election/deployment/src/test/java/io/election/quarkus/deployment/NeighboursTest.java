@@ -137,9 +137,12 @@ class NeighboursTest {
         .excludes("@Fallback", body -> shop().withFallback(body))
         .excludes("@Bulkhead, @CircuitBreaker, @RateLimit", body -> shop().limited(body))
         .excludes("@ApplyGuard", timeout, body -> await(shop().guarded(body)))
-        .returnsLater("@AsynchronousNonBlocking", "non-blocking", body -> shop().nonBlocking(body))
+        .returnsLater(
+            "@AsynchronousNonBlocking",
+            "non-blocking",
+            body -> shop().nonBlocking(body).toCompletableFuture())
         .returnsLater("a Uni", "plain-uni", body -> subscribe(shop().plainUni(body)))
-        .races("@Asynchronous, stage", "stage", body -> shop().stage(body))
+        .races("@Asynchronous, stage", "stage", body -> shop().stage(body).toCompletableFuture())
         .races("@Asynchronous, Uni", "uni", body -> subscribe(shop().uni(body)))
         .races("@Asynchronous, Future", "future", body -> shop().future(body))
         .races("an endless Future", "endless", body -> giveUp(shop().endless(body), body))
