@@ -21,6 +21,7 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardWarnings;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
@@ -116,7 +117,7 @@ final class CdiApplication {
   /** Returns one line for each use that is refused. */
   RefusedMethods refusals() {
     RefusedMethods problems = new RefusedMethods();
-    found.problems(keys).forEach(problems::add);
+    found.problems(keys, this::expandedIfUsable).forEach(problems::add);
     for (Map.Entry<String, String> name : found.names().entrySet()) {
       try {
         addUses(name.getKey());
@@ -187,6 +188,14 @@ final class CdiApplication {
         ? written
         : ElectionName.check(
             NameTemplate.expand(written, key -> Optional.ofNullable(keys.value(key))));
+  }
+
+  private String expandedIfUsable(String written) {
+    try {
+      return expanded(written);
+    } catch (IllegalArgumentException refusedElsewhere) {
+      return written;
+    }
   }
 
   /** Returns our own elections without a proxy, which would hide that they wait for calls. */
@@ -290,6 +299,7 @@ final class CdiApplication {
               () -> election(written),
               () -> found.fences.hooking(use, Settings.unchecked(keys)));
       Election election = method.election();
+      GuardWarnings.warnOfOtherLocks(use.bean(), use.method(), written);
       if (use.isOfEjb()) {
         // No interceptor can tell its own transaction from that of its caller.
         container.outerTransactions.exempt(method.description());

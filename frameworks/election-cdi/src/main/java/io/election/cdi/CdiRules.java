@@ -8,6 +8,7 @@ import io.election.api.JobOptions;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.calls.internal.GuardWarnings;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.JobDeclaration;
@@ -33,13 +34,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Refuses the guarded methods that a CDI container would silently get wrong. */
@@ -47,13 +47,6 @@ final class CdiRules {
 
   static final LeaderOnlyRules SHARED =
       new LeaderOnlyRules(CompletionStage.class.getName(), CompletableFuture.class.getName());
-
-  /** The work of these types begins with a subscription, long after the lease was checked. */
-  private static final Set<String> LAZY_TYPES =
-      Set.of(
-          "java.util.concurrent.Flow$Publisher",
-          "org.reactivestreams.Publisher",
-          "io.smallrye.mutiny.Uni");
 
   private CdiRules() {}
 
@@ -88,7 +81,6 @@ final class CdiRules {
         .forEach(
             method ->
                 problems.add(JobDeclaration.misplaced(bean.getName() + "#" + method.getName())));
-    problems.addAll(selfCalls(type, uses));
     supertypes(bean)
         .flatMap(each -> annotatedMethods(each, Fenced.class))
         .filter(
@@ -115,9 +107,7 @@ final class CdiRules {
         .filter(method -> uses.stream().noneMatch(use -> hasSameName(use, method)))
         .map(
             method ->
-                String.format(
-                    Locale.ROOT,
-                    "%s overrides a guarded method, but is not guarded itself, nor is its call of super; repeat @%s on it",
+                GuardWarnings.ofOverride(
                     LeaderOnlyRules.describe(bean, method),
                     method.isAnnotationPresent(Exclusive.class) ? "Exclusive" : "LeaderOnly"));
   }
@@ -128,19 +118,16 @@ final class CdiRules {
     return unintercepted(annotated, field.getType())
         .map(
             method ->
-                String.format(
-                    Locale.ROOT,
-                    "%s.%s produces an object with guarded methods, but a product is not intercepted; make the class a bean, or use an InterceptionFactory",
-                    field.getDeclaringClass().getName(),
-                    field.getName()));
+                GuardWarnings.ofProducer(
+                    field.getDeclaringClass().getName() + "." + field.getName(),
+                    "InterceptionFactory"));
   }
 
-  private static List<String> selfCalls(AnnotatedType<?> type, List<GuardedUse> uses) {
-    if (uses.isEmpty()) {
-      return List.of();
-    }
+  /** See {@link SelfCalls#problems}. Two written names may expand to the same one. */
+  static List<String> selfCalls(
+      AnnotatedType<?> type, List<GuardedUse> uses, UnaryOperator<String> expanded) {
     Map<Method, String> elections = new HashMap<>();
-    uses.forEach(use -> elections.put(use.method(), use.guard().name()));
+    uses.forEach(use -> elections.put(use.method(), expanded.apply(use.guard().name())));
     List<Method> callbacks =
         type.getMethods().stream()
             .filter(GuardedUse::isCalledByContainer)
@@ -168,9 +155,7 @@ final class CdiRules {
       return Optional.of(
           "not every container intercepts a default method; override it, and annotate that method");
     }
-    if (supertypes(use.method().getReturnType())
-        .map(Class::getName)
-        .anyMatch(LAZY_TYPES::contains)) {
+    if (LeaderOnlyRules.isPublisher(use.method().getReturnType())) {
       return Optional.of(
           "its result begins to work at a subscription, when the lease may be over; return a CompletionStage");
     }

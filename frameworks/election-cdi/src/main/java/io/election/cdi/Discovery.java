@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,8 @@ final class Discovery {
   final CdiFences fences = new CdiFences();
 
   private final Map<Class<?>, List<GuardedUse>> uses = new HashMap<>();
+
+  private final Set<AnnotatedType<?>> guardedTypes = new HashSet<>();
 
   /** The beans that have their own class as a type. On Payara, our bean manager finds no EJB. */
   private final Map<Class<?>, Bean<?>> views = new HashMap<>();
@@ -111,6 +114,7 @@ final class Discovery {
     }
     if (!ofClass.isEmpty()) {
       uses.put(type.getJavaClass(), ofClass);
+      guardedTypes.add(type);
       if (bean.getTypes().contains(type.getJavaClass())) {
         views.put(type.getJavaClass(), bean);
       }
@@ -208,7 +212,11 @@ final class Discovery {
     return Optional.ofNullable(views.get(type));
   }
 
-  synchronized List<String> problems(KeySource keys) {
+  synchronized List<String> problems(KeySource keys, UnaryOperator<String> expanded) {
+    for (AnnotatedType<?> type : guardedTypes) {
+      List<GuardedUse> ofClass = uses.getOrDefault(type.getJavaClass(), List.of());
+      problems.addAll(CdiRules.selfCalls(type, ofClass, expanded));
+    }
     classes.values().stream()
         .flatMap(List::stream)
         .filter(use -> MessageRules.isRefused(use.guard()))

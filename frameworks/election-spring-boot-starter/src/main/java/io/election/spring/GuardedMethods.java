@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.WaitAtMost;
@@ -11,6 +12,7 @@ import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardWarnings;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
@@ -37,6 +39,9 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
@@ -217,6 +222,7 @@ final class GuardedMethods {
     for (GuardDeclaration use : uses.values()) {
       GuardAnnotation annotation = Objects.requireNonNull(annotated.get(use.method()));
       ResilienceRules.warn(use, uses.values(), () -> isLock(annotation));
+      GuardWarnings.warnOfOtherLocks(use.description(), annotation.name(), locksOf(use));
     }
     Map<Method, String> elections = new LinkedHashMap<>();
     uses.forEach((method, use) -> elections.put(method, use.election()));
@@ -226,6 +232,21 @@ final class GuardedMethods {
           .forEach(refusals::add);
     }
     return uses;
+  }
+
+  /** Returns the locks that stand together with the one that counts. */
+  private static List<String> locksOf(GuardDeclaration use) {
+    boolean isOfClass = guard(use.method()) == null;
+    MergedAnnotations found =
+        MergedAnnotations.from(
+            isOfClass ? use.bean() : use.method(), SearchStrategy.TYPE_HIERARCHY);
+    MergedAnnotation<Exclusive> taken = found.get(Exclusive.class);
+    return isOfClass && taken.isDirectlyPresent()
+        ? List.of()
+        : found.stream(Exclusive.class)
+            .filter(lock -> lock.getAggregateIndex() == taken.getAggregateIndex())
+            .map(lock -> lock.getString("value"))
+            .toList();
   }
 
   private static @Nullable GuardAnnotation guard(AnnotatedElement element) {

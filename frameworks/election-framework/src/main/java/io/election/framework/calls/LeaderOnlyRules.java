@@ -8,6 +8,7 @@ import java.lang.reflect.MalformedParameterizedTypeException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -24,19 +25,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderOnlyRules {
 
-  /** The results of these types, and of their subtypes, work only when the caller asks for it. */
-  private static final Set<String> LAZY_TYPES =
+  /** The work of these types, and of their subtypes, begins with a subscription. */
+  private static final Set<String> PUBLISHERS =
       Set.of(
-          "java.util.stream.BaseStream",
           "java.util.concurrent.Flow$Publisher",
           "org.reactivestreams.Publisher",
-          "io.smallrye.mutiny.Uni",
-          "io.reactivex.rxjava3.core.CompletableSource",
-          "io.reactivex.rxjava3.core.MaybeSource",
-          "io.reactivex.rxjava3.core.ObservableSource",
-          "io.reactivex.rxjava3.core.SingleSource",
-          "kotlin.sequences.Sequence",
-          "kotlinx.coroutines.flow.Flow");
+          "io.smallrye.mutiny.Uni");
+
+  /** These results work only when the caller asks for it. */
+  private static final Set<String> LAZY_TYPES =
+      Stream.concat(
+              PUBLISHERS.stream(),
+              Stream.of(
+                  "java.util.stream.BaseStream",
+                  "io.reactivex.rxjava3.core.CompletableSource",
+                  "io.reactivex.rxjava3.core.MaybeSource",
+                  "io.reactivex.rxjava3.core.ObservableSource",
+                  "io.reactivex.rxjava3.core.SingleSource",
+                  "kotlin.sequences.Sequence",
+                  "kotlinx.coroutines.flow.Flow"))
+          .collect(Collectors.toUnmodifiableSet());
 
   /** These results usually work after the call too, but the method may have done all its work. */
   private static final Set<String> LATE_TYPES =
@@ -80,6 +88,11 @@ public final class LeaderOnlyRules {
   /** Whether the layer follows results of this type to their end. */
   public boolean covers(String type) {
     return asynchronous.contains(type);
+  }
+
+  /** Returns whether the work of a result of this type begins with a subscription. */
+  public static boolean isPublisher(Class<?> returned) {
+    return isAny(returned, PUBLISHERS);
   }
 
   /** Returns whether a result of this type may begin its work after the call has ended. */
@@ -172,7 +185,7 @@ public final class LeaderOnlyRules {
             + returned
             + ", so a call could not be skipped where this node does not lead; let it return "
             + skippableTypes()
-            + ", or write @LeaderOnly(onFollower = THROW)");
+            + ", or write @LeaderOnly(onFollower = THROW), or use @Exclusive to run it on any replica under a lock");
   }
 
   private String skippableTypes() {
@@ -271,6 +284,8 @@ public final class LeaderOnlyRules {
 
   /** Names a method as all messages do: {@code org.acme.Billing.send()}. */
   public static String describe(Class<?> owner, Method method) {
-    return owner.getName() + "." + method.getName() + "()";
+    // A repository of Spring Data is a proxy of its interface.
+    Class<?> named = Proxy.isProxyClass(owner) ? owner.getInterfaces()[0] : owner;
+    return named.getName() + "." + method.getName() + "()";
   }
 }

@@ -55,6 +55,21 @@ public record GuardAnnotation(String name, OnFollower onFollower, boolean isExcl
         .anyMatch(element -> carries(element, kind, seen));
   }
 
+  /** Returns the names of all locks on a method or a class, also inside other annotations. */
+  public static List<String> locksOn(AnnotatedElement element) {
+    return locksOn(element, new HashSet<>()).toList();
+  }
+
+  private static Stream<String> locksOn(AnnotatedElement element, Set<Class<?>> seen) {
+    return Stream.of(element.getDeclaredAnnotations())
+        .filter(each -> each instanceof Exclusive || seen.add(each.annotationType()))
+        .flatMap(
+            each ->
+                each instanceof Exclusive lock
+                    ? Stream.of(lock.value())
+                    : locksOn(each.annotationType(), seen));
+  }
+
   /** Returns a type with its superclasses and interfaces. */
   public static Stream<Class<?>> supertypes(Class<?> type) {
     return Stream.concat(

@@ -13,6 +13,7 @@ import io.election.framework.UsedElections;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.calls.internal.GuardWarnings;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
@@ -40,7 +41,6 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -163,7 +163,11 @@ public class ElectionBeans {
     if (guard == null) {
       guard =
           application.guard(declaration(use), () -> election(annotation.name()), () -> JtaHook::of);
-      guard = Objects.requireNonNullElse(methods.putIfAbsent(use, guard), guard);
+      GuardedMethod first = methods.putIfAbsent(use, guard);
+      if (first != null) {
+        return first;
+      }
+      GuardWarnings.warnOfOtherLocks(use.bean(), method, annotation.name());
     }
     return guard;
   }

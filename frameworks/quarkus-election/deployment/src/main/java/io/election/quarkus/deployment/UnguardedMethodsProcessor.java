@@ -1,6 +1,7 @@
 package io.election.quarkus.deployment;
 
 import io.election.api.Fenced;
+import io.election.framework.calls.internal.GuardWarnings;
 import io.election.quarkus.runtime.ElectionRecorder;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
@@ -49,26 +50,17 @@ class UnguardedMethodsProcessor {
     List<BeanInfo> beans = validation.getContext().beans().collect();
     Map<String, String> warnings = new TreeMap<>();
     for (AnnotationInstance guard : LeaderOnlyGuard.all(index)) {
-      String annotation = "@" + guard.name().withoutPackagePrefix();
+      String annotation = guard.name().withoutPackagePrefix();
       for (BeanInfo bean : beans) {
         if (bean.isProducer() && bypasses(bean, guard, index)) {
-          warnings.put(
-              place(bean.getTarget().orElseThrow()),
-              " produces an object with "
-                  + annotation
-                  + " methods, but a product is not intercepted; inject the class as a bean, or use an InterceptionProxy");
+          String producer = place(bean.getTarget().orElseThrow());
+          warnings.put(producer, GuardWarnings.ofProducer(producer, "InterceptionProxy"));
         }
         override(guard, bean, index)
             .filter(method -> !isGuarded(method, bean))
+            .map(UnguardedMethodsProcessor::place)
             .ifPresent(
-                method ->
-                    warnings.put(
-                        place(method),
-                        " overrides a method with "
-                            + annotation
-                            + ", but is not guarded itself, nor is its call of super; repeat "
-                            + annotation
-                            + " on it"));
+                method -> warnings.put(method, GuardWarnings.ofOverride(method, annotation)));
       }
     }
     for (AnnotationInstance fenced : index.getAnnotations(Fenced.class)) {
@@ -80,9 +72,9 @@ class UnguardedMethodsProcessor {
               guard == null ? "LeaderOnly" : guard.name().withoutPackagePrefix());
       beans.stream()
           .flatMap(bean -> override(fenced, bean, index).stream())
-          .forEach(method -> warnings.put(place(method), text));
+          .forEach(method -> warnings.put(place(method), place(method) + text));
     }
-    warnings.forEach((place, text) -> recorder.warn(place + text));
+    warnings.values().forEach(recorder::warn);
   }
 
   private static String place(AnnotationTarget member) {

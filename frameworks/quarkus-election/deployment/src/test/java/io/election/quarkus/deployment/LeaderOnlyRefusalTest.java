@@ -31,7 +31,7 @@ class LeaderOnlyRefusalTest {
       Pattern.compile("[\\w.$()]+ cannot be @LeaderOnly.*|[\\w.$#]+ cannot be used.*");
 
   private static final String WAY_OUT =
-      ", so a call could not be skipped where this node does not lead; let it return void, Uni<Void> or CompletionStage<Void>, or write @LeaderOnly(onFollower = THROW)";
+      ", so a call could not be skipped where this node does not lead; let it return void, Uni<Void> or CompletionStage<Void>, or write @LeaderOnly(onFollower = THROW), or use @Exclusive to run it on any replica under a lock";
 
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
