@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -179,6 +180,21 @@ public final class DirectCall {
    * @throws IllegalStateException if an event loop would have to wait
    */
   public GuardedCall await() {
+    return measured(awaitAnswer());
+  }
+
+  /** Tells the meter of the decision, on a thread of the caller. */
+  private GuardedCall measured(GuardedCall call) {
+    if (!call.isInner()) {
+      long now = lock.campaign.nanos();
+      Reason refusal = CallDenial.of(call).map(CallDenial::reason).orElse(null);
+      lock.campaign.meter().waited(lock.name, refusal, now - request.sinceNanos);
+      Optional.ofNullable(call.hold()).ifPresent(hold -> hold.measureFrom(now));
+    }
+    return call;
+  }
+
+  private GuardedCall awaitAnswer() {
     if (!mayAwait()) {
       request.withdraw().ifPresent(GuardedCall::end);
       throw new IllegalStateException(
@@ -224,13 +240,13 @@ public final class DirectCall {
   @SuppressWarnings("FutureReturnValueIgnored") // The result takes each outcome.
   public CompletableFuture<GuardedCall> later() {
     if (request.isAnsweredAtOnce()) {
-      return request.answer;
+      return request.answer.thenApply(this::measured);
     }
     Executor context = lock.container.callersContext();
     CompletableFuture<GuardedCall> result = new CompletableFuture<>();
     request
         .answer
-        .thenAcceptAsync(result::complete, context)
+        .thenAcceptAsync(call -> result.complete(measured(call)), context)
         .whenComplete(
             (done, failure) -> {
               if (failure != null) {

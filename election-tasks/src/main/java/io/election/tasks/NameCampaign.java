@@ -1,6 +1,7 @@
 package io.election.tasks;
 
 import io.election.api.Leader;
+import io.election.api.internal.LockMeter;
 import java.util.Optional;
 
 /** A client's side of one {@link NameLock}. No method blocks. */
@@ -45,6 +46,11 @@ public interface NameCampaign {
   /** Returns why this replica leaves the name to others (rule K16). */
   default Optional<String> obstacle() {
     return Optional.empty();
+  }
+
+  /** Returns the meter of direct calls. */
+  default LockMeter meter() {
+    return LockMeter.NONE;
   }
 
   /** Returns the length of a lease that was just renewed. */

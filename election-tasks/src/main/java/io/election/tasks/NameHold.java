@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,9 @@ final class NameHold {
 
   /** The present call and its inner calls, as far as they have not ended. */
   private final Set<GuardedCall> calls = new HashSet<>();
+
+  /** When its first caller got the name; null before that, and after the meter was told. */
+  private final AtomicReference<@Nullable Long> heldNanos = new AtomicReference<>();
 
   private volatile State state;
   private List<GuardedCall> toStop = List.of();
@@ -224,7 +228,16 @@ final class NameHold {
     synchronized (monitor) {
       goOn();
     }
+    Long since = state == State.ENDED ? heldNanos.getAndSet(null) : null;
+    if (since != null) {
+      lock.campaign.meter().held(lock.name, lock.campaign.nanos() - since);
+    }
     deliver();
+  }
+
+  /** Measures the hold from now on, unless an earlier sibling has begun that. */
+  void measureFrom(long now) {
+    heldNanos.compareAndSet(null, now);
   }
 
   private void goOn() {

@@ -38,6 +38,9 @@ public interface LeaseControl {
    */
   OpenLock open(String name);
 
+  /** Sets the meter of all locks. */
+  void measureLocks(LockMeter meter);
+
   /** Sets what prepares the election of each name that becomes a lock. It must not block. */
   void prepareLocks(BiConsumer<String, Election> preparation);
 

@@ -8,9 +8,11 @@ import io.election.api.store.ElectionStore;
 import io.election.api.transport.PeerTransport;
 import io.election.engine.driver.ElectionMeter;
 import io.election.engine.driver.NamedTally;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** What is measured of one node: nothing, unless the application has Micrometer. */
@@ -96,5 +98,25 @@ public interface Instruments extends AutoCloseable {
 
     /** Shows a group of partitions, in place of an earlier one of the same name. */
     default void showPartitions(Partitions group) {}
+
+    /**
+     * Returns the timer for the time from a call of a lock to its decision.
+     *
+     * @param lock the value of the tag {@code lock}
+     * @param outcome {@code acquired}, or the reason of the refusal in lower case
+     * @since 1.1.0
+     */
+    default Consumer<Duration> showLockWait(String lock, String outcome) {
+      return time -> {};
+    }
+
+    /**
+     * Returns the timer for the time for which calls keep a lock.
+     *
+     * @since 1.1.0
+     */
+    default Consumer<Duration> showLockHeld(String lock) {
+      return time -> {};
+    }
   }
 }

@@ -140,6 +140,24 @@ public class MicrometerInstruments implements Instruments {
       }
 
       @Override
+      public Consumer<Duration> showLockWait(String lock, String outcome) {
+        return Timer.builder("election.lock.wait")
+                .description("From a call of a lock to its decision")
+                .tags("lock", lock, "outcome", outcome)
+                .register(registry)
+            ::record;
+      }
+
+      @Override
+      public Consumer<Duration> showLockHeld(String lock) {
+        return Timer.builder("election.lock.held")
+                .description("How long calls on this replica have kept a lock")
+                .tag("lock", lock)
+                .register(registry)
+            ::record;
+      }
+
+      @Override
       public void showReplica(ElectionMonitor monitor) {
         StateMeters.register(new NodeMeters(registry, monitor.status().nodeId()), monitor);
       }

@@ -1,6 +1,7 @@
 package io.election.member.runtime;
 
 import io.election.api.Elections;
+import io.election.api.internal.WatchableElections;
 import io.election.api.named.Client;
 import io.election.api.thread.DaemonThreads;
 import io.election.client.ElectionClient;
@@ -8,6 +9,7 @@ import io.election.engine.loop.Container;
 import io.election.member.keys.KeyFormat;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
+import io.election.member.metrics.internal.LockMeters;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -57,6 +59,9 @@ public final class MemberElections {
       ElectionClient opened =
           builder.ttl(ttl).drainTimeout(drainTimeout).container(container).open();
       opened.observePartitions(metrics::showPartitions);
+      LockMeters locks = new LockMeters(lock -> false);
+      locks.showIn(metrics);
+      ((WatchableElections) opened).leaseControl().measureLocks(locks);
       return opened;
     };
   }

@@ -24,6 +24,7 @@ import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.JobMetrics;
+import io.election.member.metrics.internal.LockMeters;
 import io.election.tasks.CallStop;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
@@ -99,6 +100,11 @@ public final class ApplicationElections {
   /** Returns the fences, which need no runtime. */
   public ApplicationFences fences() {
     return fences;
+  }
+
+  /** Returns the meters of all locks. A runtime shows them in its metrics. */
+  public LockMeters lockMeters() {
+    return locks.meters();
   }
 
   /** Returns the uses of names. A framework adds a lock before it asks for that election. */

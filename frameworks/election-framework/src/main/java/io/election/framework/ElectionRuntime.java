@@ -252,6 +252,7 @@ public final class ElectionRuntime {
     if (!isMember || locks.kinds().hasLocks()) {
       finishEarlierStop();
       openLocks();
+      locks.meters().showIn(metrics.get());
     }
   }
 
@@ -282,6 +283,7 @@ public final class ElectionRuntime {
     if (open()) {
       // Not under the lock: the framework may take its own locks to find the metrics.
       Instruments.Factory meters = metrics.get();
+      locks.meters().showIn(meters);
       used.observeNames(meters::showNames);
       // A member registers the other meters itself.
       if (!isMember) {

@@ -139,6 +139,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   private LeaseControl prepared(Elections started) {
     LeaseControl control = ((WatchableElections) started).leaseControl();
+    control.measureLocks(entrance.meters());
     jobs.ifPresent(driver -> control.prepareLocks((name, lock) -> expectJobs(driver, name, lock)));
     return control;
   }

@@ -90,6 +90,7 @@ class NodeLifecycle {
       }
     }
     if (measures.isResolvable()) {
+      beans.showLocks(measures.get());
       beans.withUsedElections(used -> used.observeNames(measures.get()::showNames));
     }
     elections

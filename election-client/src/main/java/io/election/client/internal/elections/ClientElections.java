@@ -5,6 +5,7 @@ import io.election.api.Leader;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaseControl;
+import io.election.api.internal.LockMeter;
 import io.election.api.internal.OpenLock;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.LogQueue;
@@ -119,6 +120,11 @@ public final class ClientElections implements LeaseControl {
   @Override
   public OpenLock open(String name) {
     return demand(ElectionName.check(name));
+  }
+
+  @Override
+  public void measureLocks(LockMeter meter) {
+    keeper.demanded.meter = meter;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.Leader;
+import io.election.api.internal.LockMeter;
 import io.election.api.internal.OpenLock;
 import io.election.client.participation.Leases;
 import io.election.engine.loop.Container;
@@ -32,6 +33,8 @@ final class DemandedNames {
   private final Set<Demanded> active = ConcurrentHashMap.newKeySet();
 
   volatile BiConsumer<String, Election> preparation = (name, election) -> {};
+
+  volatile LockMeter meter = LockMeter.NONE;
 
   DemandedNames(LeaseKeeper keeper, Leases session) {
     this.keeper = keeper;
@@ -177,6 +180,11 @@ final class DemandedNames {
     @Override
     public long leaseNanos() {
       return keeper.leaseNanos();
+    }
+
+    @Override
+    public LockMeter meter() {
+      return meter;
     }
 
     @Override

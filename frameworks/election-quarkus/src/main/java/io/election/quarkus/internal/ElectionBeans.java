@@ -24,6 +24,7 @@ import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
+import io.election.member.metrics.Instruments;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.LeaderCalls;
 import io.quarkus.arc.Arc;
@@ -132,6 +133,11 @@ public class ElectionBeans {
         .existing()
         .map(ElectionRuntime::used)
         .ifPresentOrElse(action, () -> waiting.add(action));
+  }
+
+  /** Records the meters of locks from now on. */
+  public void showLocks(Instruments.Factory metrics) {
+    application.lockMeters().showIn(metrics);
   }
 
   /** Returns whether the application has replaced the default election, as its tests may. */

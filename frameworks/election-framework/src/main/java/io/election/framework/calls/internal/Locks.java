@@ -8,6 +8,7 @@ import io.election.api.internal.LeaseControl;
 import io.election.api.internal.OpenLock;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
+import io.election.member.metrics.internal.LockMeters;
 import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
@@ -55,6 +56,8 @@ public final class Locks {
   final NameKinds kinds;
   final Fakes fakes;
 
+  private final LockMeters meters;
+
   /** The client of the latest start. It grants locks before and after the campaigns. */
   private volatile @Nullable Supplier<LeaseControl> client;
 
@@ -68,11 +71,17 @@ public final class Locks {
   public Locks(NameKinds kinds, Fakes fakes) {
     this.kinds = kinds;
     this.fakes = fakes;
+    this.meters = new LockMeters(kinds::isAnnotated);
   }
 
   /** Returns the kinds of the application's names. */
   public NameKinds kinds() {
     return kinds;
+  }
+
+  /** Returns the meters of all calls. */
+  public LockMeters meters() {
+    return meters;
   }
 
   /** Takes the keys of a runtime, and the name of its default election. */
@@ -200,6 +209,7 @@ public final class Locks {
   }
 
   private GuardedCall refuse(String name, String description, String cause, Reason reason) {
+    meters.waited(name, reason, 0);
     return GuardedCall.refused(description, cause, reason);
   }
 }
