@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Fence;
 import io.election.api.Leadership;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.KeyedNames;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -91,6 +92,15 @@ sealed interface CallLease
     @Override
     public boolean covers(GuardedCall call) {
       return hold.covers(call) && LeadershipView.lasts(grant);
+    }
+
+    @Override
+    public Fence raise(
+        GuardedCall call, FenceStore store, @Nullable String election, @Nullable String lock)
+        throws SQLException {
+      return KeyedNames.isKey(hold.lock.name)
+          ? hold.fences.raise(hold.lock, call, store)
+          : CallLease.super.raise(call, store, election, lock);
     }
 
     @Override

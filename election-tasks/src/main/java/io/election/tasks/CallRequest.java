@@ -187,8 +187,9 @@ final class CallRequest {
       String cause = "this replica leaves it to others because " + obstacle.get();
       return CallDenial.of(description, time + cause, Reason.FOLLOWER);
     }
+    String refusal = lock.campaign.refusal().map(text -> "; this replica " + text).orElse("");
     return seen == null
-        ? CallDenial.of(description, time + "it was not granted", Reason.OUTAGE)
+        ? CallDenial.of(description, time + "it was not granted" + refusal, Reason.OUTAGE)
         : CallDenial.of(description, time + "other replicas kept taking it", Reason.BUSY);
   }
 }

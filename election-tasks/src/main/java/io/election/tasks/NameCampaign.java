@@ -1,6 +1,7 @@
 package io.election.tasks;
 
 import io.election.api.Leader;
+import io.election.api.internal.FenceStore;
 import io.election.api.internal.LockMeter;
 import java.util.Optional;
 
@@ -47,6 +48,19 @@ public interface NameCampaign {
   default Optional<String> obstacle() {
     return Optional.empty();
   }
+
+  /** Returns why the server has refused the name, if it has. Only {@link NameLock#turn} asks. */
+  default Optional<String> refusal() {
+    return Optional.empty();
+  }
+
+  /** Returns whether another replica gets a key within a short rest (rule O9). */
+  default boolean handsOverQuickly() {
+    return false;
+  }
+
+  /** Notes that the fence of a key may have a row in this store, which has to be swept. */
+  default void raised(FenceStore store) {}
 
   /** Returns the meter of direct calls. */
   default LockMeter meter() {

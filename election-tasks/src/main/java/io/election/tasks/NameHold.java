@@ -56,6 +56,9 @@ final class NameHold {
 
   final AsyncQueue asyncCalls;
 
+  /** Stays empty unless the name is that of a key. */
+  final KeyFence.Rows fences = new KeyFence.Rows();
+
   /** Whether a call of its transaction has given up the wait for an earlier one (rule O7). */
   volatile boolean defersSiblings;
 

@@ -16,12 +16,15 @@ final class Turns {
   /** Each grant reads the records of all jobs of the name again. */
   private static final long TURN_OF_JOBS_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  private final long fullRestNanos;
   private boolean isInTurn;
   private long usedNanos;
   private long notedNanos;
   private long restsUntilNanos;
 
-  Turns(long now) {
+  /** The short turns and rests of a key last a fifth of the usual ones. */
+  Turns(long now, boolean areShort) {
+    fullRestNanos = areShort ? REST_NANOS / 5 : REST_NANOS;
     notedNanos = now;
     restsUntilNanos = now;
   }
@@ -31,15 +34,15 @@ final class Turns {
     long passed = now - notedNanos;
     notedNanos = now;
     usedNanos = isInTurn ? usedNanos + passed : Math.max(0, usedNanos - RESTS_IN_TURN * passed);
-    long turn = hasCalls ? RESTS_IN_TURN * REST_NANOS : TURN_OF_JOBS_NANOS;
+    long turn = hasCalls ? RESTS_IN_TURN * fullRestNanos : TURN_OF_JOBS_NANOS;
     if (isInTurn && !isWorking && usedNanos >= turn) {
       isInTurn = false;
       usedNanos = 0;
-      restsUntilNanos = now + REST_NANOS;
+      restsUntilNanos = now + fullRestNanos;
     }
     isInTurn = isWorking || (isInTurn && isNeeded);
     if (!isInTurn) {
-      usedNanos = Math.min(usedNanos, RESTS_IN_TURN * REST_NANOS);
+      usedNanos = Math.min(usedNanos, RESTS_IN_TURN * fullRestNanos);
     }
     return isNeeded && (isWorking || restNanos(now) == 0);
   }

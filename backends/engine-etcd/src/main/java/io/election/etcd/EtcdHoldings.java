@@ -187,6 +187,8 @@ final class EtcdHoldings {
       found.all();
     } finally {
       names.forEach(releasing::remove);
+      // A renewal that overlaps the release may have put them back.
+      grants.forEach(placements::remove);
     }
   }
 

@@ -9,6 +9,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.api.lease.TokenFloor;
+import io.election.client.lease.internal.KeyRecords;
 import io.election.client.lease.internal.OrderedReleases;
 import io.election.client.lease.internal.Outages;
 import io.election.client.lease.internal.Reservations;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Names that are won together get leases of their own, and join the others of the process when
  * they are renewed. So if nobody hears that they were won, nobody renews them, and they come free.
  */
+@KeyRecords.Quick
 public final class EtcdLeases implements LeaseBackend, LeaderMarks {
 
   private static final int MOST_TRIES = 3;

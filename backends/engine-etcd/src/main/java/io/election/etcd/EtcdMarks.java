@@ -1,5 +1,6 @@
 package io.election.etcd;
 
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.etcd.EtcdBatches.Seen;
@@ -58,6 +59,10 @@ final class EtcdMarks {
   }
 
   void taken(Grant grant, long revision) {
+    if (KeyedNames.isKey(grant.name())) {
+      // It has no jobs, and the entry of a grant that expires would stay.
+      return;
+    }
     long ledRevision = trails.getOrDefault(grant.name(), Trail.NONE).ledRevision();
     takeOvers.put(grant.name(), new TakeOver(grant, ledRevision, revision, clock.getAsLong()));
   }

@@ -10,6 +10,7 @@ import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.WriteResults;
+import io.election.client.lease.internal.KeyRecords;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import javax.sql.DataSource;
  * transaction of the application. It waits half the ttl for the connection and an eighth of it for
  * each statement, at least 250 ms; then the server is told to cancel.
  */
+@KeyRecords.Quick
 public final class LeaseTable implements LeaseRecords {
 
   private static final CallPolicy POLICY =

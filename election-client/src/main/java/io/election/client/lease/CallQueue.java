@@ -76,6 +76,19 @@ final class CallQueue<K> {
     entries.values().forEach(entry -> schedule(entry.key, Math.min(entry.dueNanos, nowNanos)));
   }
 
+  /** Makes one key due by this time, if it is there. */
+  void hurry(K key, long dueNanos) {
+    Entry entry = entries.get(key);
+    if (entry != null && dueNanos < entry.dueNanos) {
+      schedule(key, dueNanos);
+    }
+  }
+
+  /** The key that the next call begins with. One must be waiting. */
+  K first() {
+    return waiting.first().key;
+  }
+
   void remove(K key) {
     Entry entry = entries.remove(key);
     if (entry != null) {

@@ -1,5 +1,6 @@
 package io.election.client.lease;
 
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
 import java.time.Duration;
@@ -21,6 +22,9 @@ final class CallSchedule {
   /** The poll interval is multiplied for each of so many names, since each poll reads them all. */
   private static final int NAMES_PER_POLL_INTERVAL = 100;
 
+  /** O9: a key's rest is so much shorter too. */
+  private static final int KEY_POLLS_IN_POLL = 5;
+
   /** A failed release is repeated soon whatever the ttl, since a process that closes waits. */
   private static final long RELEASE_PAUSE_NANOS = 100_000_000;
 
@@ -32,6 +36,9 @@ final class CallSchedule {
 
   /** The grants that were given up, until the server has answered (rule G7). */
   final CallQueue<Grant> releases;
+
+  /** Whether a key that was refused is asked for sooner than other names. */
+  boolean pollsKeysFaster;
 
   private final CallPolicy policy;
   private final long ttlNanos;
@@ -73,8 +80,25 @@ final class CallSchedule {
     }
     watchLoad(nowNanos);
     while (acquireAtNanos() <= nowNanos) {
-      acquire.accept(acquisitions.begin(Long.MAX_VALUE, nowNanos + pollNanos()));
+      long horizonNanos =
+          isPolledFaster(acquisitions.first()) ? nowNanos + keyPollNanos() : Long.MAX_VALUE;
+      acquire.accept(acquisitions.begin(horizonNanos, nowNanos + pollNanos()));
     }
+  }
+
+  /** Takes in a name that a call has not brought. */
+  void refused(String name, long sentAtNanos) {
+    if (isPolledFaster(name)) {
+      acquisitions.hurry(name, sentAtNanos + keyPollNanos());
+    }
+  }
+
+  private boolean isPolledFaster(String name) {
+    return pollsKeysFaster && KeyedNames.isKey(name);
+  }
+
+  private long keyPollNanos() {
+    return pollNanos(acquisitions.size(), false) / KEY_POLLS_IN_POLL;
   }
 
   /** When the next call is due, if no call ends before. */

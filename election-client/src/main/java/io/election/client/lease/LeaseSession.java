@@ -9,6 +9,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.client.lease.internal.KeyRecords;
 import io.election.client.participation.Leases;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,6 +163,16 @@ public final class LeaseSession implements Leases {
   /** Sets who hears the names that an answer has not granted, and when their call was sent. */
   public void onRefusal(ObjLongConsumer<Set<String>> listener) {
     refusals = listener;
+  }
+
+  /** Returns the records of a backend's keys; null if it keeps nothing of a free name. */
+  public static @Nullable KeyRecords keysOf(LeaseBackend backend) {
+    return backend instanceof RecordBackend records ? records.new Keys() : null;
+  }
+
+  /** Asks for a busy key five times as often as for other names (rule O9). */
+  public void pollKeysFaster() {
+    schedule.pollsKeysFaster = true;
   }
 
   /** Something may have changed at the server. */
@@ -398,6 +409,7 @@ public final class LeaseSession implements Leases {
       return answer(
           now -> {
             acquired(grants, sentAtNanos, now);
+            refused.forEach(name -> schedule.refused(name, sentAtNanos));
             refusals.accept(refused, sentAtNanos);
           });
     }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.election.api.Leader;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
@@ -16,9 +17,11 @@ import io.election.api.lease.TokenFloor;
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.LeaseRecords.WriteResults;
 import io.election.client.lease.Sighting.Moment;
+import io.election.client.lease.internal.KeyRecords;
 import io.election.client.lease.internal.OrderedReleases;
 import io.election.client.lease.internal.Outages;
 import io.election.client.lease.internal.Reservations;
+import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leases on a server that only stores records. Each renewal writes the record anew, or the record
@@ -44,6 +48,9 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   /** The token of the record with this name is the floor for all others (rule F1). */
   private static final String FLOOR = "election-token-floor";
+
+  /** The same for the names of keys alone, at or above each token that was swept (rule Y5). */
+  private static final String KEY_FLOOR = "election-key-floor";
 
   private final LeaseRecords records;
   private final LongSupplier clock;
@@ -76,12 +83,44 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   @Override
   public List<Grant> acquire(Collection<String> names, Owner owner, Duration ttl)
       throws LeaseException {
+    List<Grant> grants = new ArrayList<>();
+    Collection<String> open = names;
+    try {
+      do {
+        List<Grant> keys = new ArrayList<>();
+        for (Grant grant : take(open, owner, ttl)) {
+          (KeyedNames.isKey(grant.name()) ? keys : grants).add(grant);
+        }
+        // Y1: another grant and its sweep fit between the read of the floors and the write.
+        long floor = keys.isEmpty() ? TokenFloor.NONE : floorOfKeys();
+        keys.stream().filter(key -> key.token() > floor).forEach(grants::add);
+        open = keys.stream().filter(key -> key.token() <= floor).map(Grant::name).toList();
+      } while (!open.isEmpty());
+    } catch (LeaseException failure) {
+      // G6: the other grants stay. The next call finds the keys' records, and writes them again.
+      if (grants.isEmpty()) {
+        throw failure;
+      }
+    }
+    return grants;
+  }
+
+  private long floorOfKeys() throws LeaseException {
+    Map<String, Stored> found = records.read(List.of(FLOOR, KEY_FLOOR));
+    return Math.max(token(found.get(FLOOR)), token(found.get(KEY_FLOOR)));
+  }
+
+  private List<Grant> take(Collection<String> names, Owner owner, Duration ttl)
+      throws LeaseException {
     storeFloor();
     sightings.useTtl(ttl);
     outages.useTtl(ttl);
     Set<String> asked = new LinkedHashSet<>(names);
     if (records.readsInOneRequest()) {
       asked.add(FLOOR);
+      if (names.stream().anyMatch(KeyedNames::isKey)) {
+        asked.add(KEY_FLOOR);
+      }
     }
     Map<String, Stored> found = new HashMap<>();
     Map<String, Sighting> seen =
@@ -114,6 +153,10 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
       return List.of();
     }
     long floor = storedFloor(found);
+    long keyFloor =
+        free.keySet().stream().anyMatch(KeyedNames::isKey)
+            ? storedFloor(found, KEY_FLOOR)
+            : TokenFloor.NONE;
     List<Stored> writes = new ArrayList<>();
     free.forEach(
         (name, sighting) -> {
@@ -122,7 +165,8 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
           }
           // J14: the grant erases the reservation, and may end before any job has renewed it.
           RecordMarks.reservation(sighting).ifPresent(time -> reservations.extend(name, time));
-          long highest = Math.max(sighting.token(), sightings.forgottenToken());
+          long gone = KeyedNames.isKey(name) ? keyFloor : sightings.forgottenToken();
+          long highest = Math.max(sighting.token(), gone);
           long token = Math.max(floor, highest) + 1;
           writes.add(new Stored(new LeaseRecord(name, owner, token, ttl, ""), sighting.version()));
         });
@@ -167,8 +211,15 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   /** F1: each grant reads the floor, and a replica that only waits sends no request for it. */
   private long storedFloor(Map<String, Stored> found) throws LeaseException {
-    Stored stored = (records.readsInOneRequest() ? found : records.read(List.of(FLOOR))).get(FLOOR);
-    return stored == null ? TokenFloor.NONE : stored.record().token();
+    return storedFloor(found, FLOOR);
+  }
+
+  private long storedFloor(Map<String, Stored> found, String name) throws LeaseException {
+    return token((records.readsInOneRequest() ? found : records.read(List.of(name))).get(name));
+  }
+
+  private static long token(@Nullable Stored floor) {
+    return floor == null ? TokenFloor.NONE : floor.record().token();
   }
 
   /** Reads, and returns the sightings of these names or, without names, of the whole answer. */
@@ -429,5 +480,46 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   @Override
   public void close() {
     records.close();
+  }
+
+  /** The records of keys, for their sweep. */
+  final class Keys implements KeyRecords {
+    @Override
+    public boolean hasMark(Class<? extends Annotation> mark) {
+      return records.getClass().isAnnotationPresent(mark);
+    }
+
+    @Override
+    public List<Stored> list(String prefix) throws LeaseException {
+      // A long or refused list is no outage, which would delay the take-over of other names.
+      Map<String, Stored> found = view.list(prefix);
+      sightings.seeKeys(prefix, found, moment());
+      return List.copyOf(found.values());
+    }
+
+    @Override
+    public void sweep(List<Stored> listed) throws LeaseException {
+      List<Stored> free = new ArrayList<>();
+      List<Stored> abandoned = new ArrayList<>();
+      long now = clock.getAsLong();
+      for (Stored stored : listed) {
+        if (stored.record().holder() == null) {
+          free.add(stored);
+        } else {
+          sightings
+              .ofKey(stored.record().name())
+              .flatMap(sighting -> clearAbandoned(sighting, now))
+              .ifPresent(abandoned::add);
+        }
+      }
+      if (!abandoned.isEmpty()) {
+        view.writeAll(abandoned);
+      }
+      if (!free.isEmpty()) {
+        long top = free.stream().mapToLong(stored -> stored.record().token()).max().orElseThrow();
+        change(KEY_FLOOR, record -> record.raisedTo(top));
+        view.delete(free);
+      }
+    }
   }
 }

@@ -165,6 +165,17 @@ final class SessionView implements LeaseRecords {
     return !results.written().isEmpty();
   }
 
+  /** A record of an ended session only appears to be free, and its own version decides. */
+  @Override
+  public void delete(List<Stored> free) throws LeaseException {
+    List<Stored> plain = new ArrayList<>();
+    for (Stored stored : free) {
+      Version version = Version.parse(stored.version());
+      plain.add(version == null ? stored : new Stored(stored.record(), version.ofRecord()));
+    }
+    records.delete(plain);
+  }
+
   @Override
   public Optional<Stored> lastWritten(String name) {
     return records.lastWritten(name).filter(stored -> SessionId.of(stored.record()).isEmpty());

@@ -1,6 +1,7 @@
 package io.election.client.lease;
 
 import io.election.api.Leader;
+import io.election.api.internal.KeyedNames;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.client.lease.LeaseRecords.Stored;
@@ -8,6 +9,7 @@ import io.election.client.lease.Sighting.Moment;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,9 @@ final class Sightings {
 
   /** The name that was read longest ago comes first. */
   private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+  /** The same for keys that are not free. They must not push other names out. */
+  private final Map<String, Entry> keys = new LinkedHashMap<>();
 
   private long memoryNanos = SHORTEST_MEMORY_NANOS;
   private long forgottenToken;
@@ -54,6 +59,9 @@ final class Sightings {
    * @param sentOrder the {@link #nextOrder} from before the read
    */
   synchronized Sighting see(String name, @Nullable Stored stored, long sentOrder, Moment now) {
+    if (KeyedNames.isKey(name)) {
+      return seeKey(name, stored, now);
+    }
     Entry entry = entries.get(name);
     if (entry == null) {
       return keep(name, Sighting.first(stored, now), now);
@@ -79,10 +87,43 @@ final class Sightings {
     return keep(name, next, now);
   }
 
+  /** Y4: a sweep may have deleted the record, so its past counts only while it is unchanged. */
+  private Sighting seeKey(String name, @Nullable Stored stored, Moment now) {
+    Entry before = keys.remove(name);
+    Sighting sighting =
+        before != null && before.sighting().shows(stored)
+            ? before.sighting()
+            : Sighting.first(stored, now);
+    LeaseRecord record = sighting.record();
+    if (record != null && (record.holder() != null || !record.wanted().isEmpty())) {
+      keys.put(name, new Entry(sighting, now.nanos(), null));
+    }
+    return sighting;
+  }
+
+  /** Takes in all records of keys under a prefix. */
+  void seeKeys(String prefix, Map<String, Stored> found, Moment now) {
+    synchronized (this) {
+      keys.keySet().removeIf(name -> name.startsWith(prefix) && !found.containsKey(name));
+    }
+    // One at a time, since a renewal must not wait for a long list.
+    found.forEach((name, stored) -> see(name, stored, now.order(), now));
+  }
+
+  synchronized Optional<Sighting> ofKey(String name) {
+    return Optional.ofNullable(keys.get(name)).map(Entry::sighting);
+  }
+
+  private @Nullable Entry entry(String name) {
+    return (KeyedNames.isKey(name) ? keys : entries).get(name);
+  }
+
   /** G4: the client's own token counts as seen, should somebody delete the record. */
   synchronized void granted(LeaseRecord record, Moment now) {
     Entry entry = entries.get(record.name());
-    if (entry == null || entry.sighting().token() <= record.token()) {
+    if (KeyedNames.isKey(record.name())) {
+      keys.remove(record.name());
+    } else if (entry == null || entry.sighting().token() <= record.token()) {
       keep(record.name(), Sighting.first(new Stored(record, Sighting.WRITTEN_HERE), now), now);
     }
   }
@@ -109,24 +150,29 @@ final class Sightings {
   }
 
   synchronized String version(String name) {
-    Entry entry = entries.get(name);
+    Entry entry = entry(name);
     return entry == null ? LeaseRecords.NO_VERSION : entry.sighting().version();
   }
 
   /** Returns the holder that the latest read has found alive. */
   synchronized Optional<Leader> holder(String name) {
-    return Optional.ofNullable(entries.get(name))
+    return Optional.ofNullable(entry(name))
         .filter(entry -> !entry.sighting().version().equals(Sighting.WRITTEN_HERE))
         .flatMap(entry -> entry.sighting().holder(entry.readNanos()));
   }
 
   synchronized void released(String name) {
+    keys.remove(name);
     if (entries.size() > MOST_KEPT) {
       forget(name);
     }
   }
 
   synchronized void forgetUnused(long nowNanos) {
+    Iterator<Entry> eldestKeys = keys.values().iterator();
+    while (eldestKeys.hasNext() && nowNanos - eldestKeys.next().readNanos() >= memoryNanos) {
+      eldestKeys.remove();
+    }
     while (entries.size() > MOST_KEPT) {
       Map.Entry<String, Entry> eldest = entries.entrySet().iterator().next();
       if (nowNanos - eldest.getValue().readNanos() < memoryNanos) {
@@ -149,7 +195,7 @@ final class Sightings {
   }
 
   synchronized int size() {
-    return entries.size();
+    return entries.size() + keys.size();
   }
 
   synchronized void warnOfLoss(String name, long token, long nowNanos) {

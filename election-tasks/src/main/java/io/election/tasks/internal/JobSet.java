@@ -2,6 +2,7 @@ package io.election.tasks.internal;
 
 import io.election.api.Election;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.KeyedNames;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSettings;
 import io.election.tasks.schedule.JobSpec;
@@ -101,6 +102,7 @@ public final class JobSet {
       Supplier<Election> election,
       JobTimer timer,
       Consumer<JobEvent> listener) {
+    KeyedNames.requireNoKey(spec.election(), "the election of a job");
     ScheduledJob job;
     synchronized (this) {
       List<ScheduledJob> siblings =

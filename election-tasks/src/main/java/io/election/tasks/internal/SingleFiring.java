@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.api.internal.KeyedNames;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
@@ -62,6 +63,7 @@ public final class SingleFiring implements JobTimer {
       throw new IllegalArgumentException(
           "runOnce needs an id that is not blank, and a due time from 1970 to 9999");
     }
+    KeyedNames.requireNoKey(id, "a job");
     ScheduledJob job = open(driver, id, event -> {}, task.getClass().getName());
     try (job) {
       GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);

@@ -3,6 +3,7 @@ package io.election.framework;
 import io.election.api.lease.JobStore;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.internal.KeyRecords;
 import io.election.tasks.internal.MemoryJobStore;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Lease records that no other replica sees, for the tests of an application. */
+@KeyRecords.Private
 final class InProcessRecords implements LeaseRecords {
 
   private final Map<String, Stored> records = new HashMap<>();

@@ -13,6 +13,7 @@ import io.election.client.lease.LeaseSession;
 import io.election.client.lease.LeaseSession.Answer;
 import io.election.client.lease.LeaseSession.Call;
 import io.election.client.lease.RecordBackend;
+import io.election.client.lease.internal.KeyRecords;
 import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
@@ -37,6 +38,7 @@ public final class BackendKeeper extends LeaseKeeper {
 
   private final LeaseBackend backend;
   private final long pollNanos;
+  private final boolean isQuick;
 
   /** Guarded by itself. */
   private final LeaseSession session;
@@ -63,7 +65,7 @@ public final class BackendKeeper extends LeaseKeeper {
       LongSupplier clock,
       LeaseBackend backend,
       Executor asking) {
-    super(session, drainTimeout, client, clock, asking);
+    super(session, LeaseSession.keysOf(backend), drainTimeout, client, clock, asking);
     this.session = session;
     this.backend = backend;
     this.pollNanos = session.pollNanos();
@@ -71,6 +73,18 @@ public final class BackendKeeper extends LeaseKeeper {
     followed.looksUpOnRequest = !(backend instanceof LeaderMarks || backend.supportsFollowing());
     backend.onChange(() -> execute(this::look));
     session.onRefusal(this::refused);
+    KeyRecords keys = LeaseSession.keysOf(backend);
+    boolean hasQuickRecords = keys != null && keys.hasMark(KeyRecords.Quick.class);
+    if (hasQuickRecords) {
+      session.pollKeysFaster();
+    }
+    this.isQuick =
+        hasQuickRecords || backend.getClass().isAnnotationPresent(KeyRecords.Quick.class);
+  }
+
+  @Override
+  boolean handsOverQuickly() {
+    return isQuick;
   }
 
   private void refused(Set<String> names, long askedNanos) {
@@ -87,7 +101,7 @@ public final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
-  long leaseNanos() {
+  public long leaseNanos() {
     return session.leaseNanos();
   }
 
@@ -108,7 +122,7 @@ public final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
-  HolderList holders(String prefix) throws LeaseException {
+  public HolderList holders(String prefix) throws LeaseException {
     return new HolderList(backend.holders(prefix), true);
   }
 

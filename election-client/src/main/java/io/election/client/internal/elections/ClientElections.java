@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.LeaseControl;
 import io.election.api.internal.LockMeter;
 import io.election.api.internal.OpenLock;
@@ -75,7 +76,7 @@ public final class ClientElections implements LeaseControl {
 
   /** See {@link io.election.api.Elections#election}. */
   public LeasedElection election(String name) {
-    lookalikes.check(ElectionName.check(name));
+    lookalikes.check(KeyedNames.requireNoKey(ElectionName.check(name), "an election"));
     keeper.announce(name);
     return enter(name);
   }
@@ -105,7 +106,7 @@ public final class ClientElections implements LeaseControl {
 
   @Override
   public Election onDemand(String name) {
-    lookalikes.check(ElectionName.check(name));
+    lookalikes.check(KeyedNames.requireNoKey(ElectionName.check(name), "an election"));
     keeper.followed.pollsWatched = false;
     return demand(name).election;
   }
@@ -171,7 +172,7 @@ public final class ClientElections implements LeaseControl {
   /** See {@link io.election.api.Elections#partitions}. */
   public Partitions partitions(String name, int count) {
     PartitionGroup asked = new PartitionGroup(name, count);
-    lookalikes.check(name);
+    lookalikes.check(KeyedNames.requireNoKey(name, "a group of partitions"));
     return keeper.partitions.open(
         asked,
         ordinal ->

@@ -2,6 +2,8 @@ package io.election.client.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.Leader;
+import io.election.api.internal.FenceStore;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.LockMeter;
 import io.election.api.internal.OpenLock;
 import io.election.client.participation.Leases;
@@ -49,7 +51,10 @@ final class DemandedNames {
       if (demanded == null) {
         demanded = new Demanded(election, container);
         election.demanded = demanded;
-        preparation.accept(name, election);
+        // The preparation is for jobs, which no key has.
+        if (!KeyedNames.isKey(name)) {
+          preparation.accept(name, election);
+        }
       }
       demanded.users++;
       return demanded;
@@ -117,11 +122,28 @@ final class DemandedNames {
 
     @Override
     public void ask(boolean isNeeded) {
-      if (isNeeded) {
+      if (KeyedNames.isKey(election.name())) {
+        keeper.sweep.used(election.name());
+      } else if (isNeeded) {
         // J14: a release without a reservation would look like that of a leader without records.
         keeper.marks().reserve(election.name(), Duration.ZERO);
       }
       keeper.ask(election, isNeeded);
+    }
+
+    @Override
+    public void raised(FenceStore store) {
+      keeper.sweep.raised(election.name(), store);
+    }
+
+    @Override
+    public boolean handsOverQuickly() {
+      return keeper.handsOverQuickly();
+    }
+
+    @Override
+    public Optional<String> refusal() {
+      return Optional.of(election.refusal).filter(text -> !text.isEmpty());
     }
 
     @Override

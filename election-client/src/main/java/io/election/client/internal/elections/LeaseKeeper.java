@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.LossReason;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
@@ -10,6 +11,8 @@ import io.election.api.named.ElectionName;
 import io.election.api.named.Numbered;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
+import io.election.client.lease.internal.KeyRecords;
+import io.election.client.lease.internal.KeySweep;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
 import io.election.client.participation.Leases;
@@ -40,13 +43,14 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the leases of a client's elections, for ever, whoever grants them, and tells the elections
  * what comes of it. A {@link ClientStates} decides; one thread, which waits for nothing else,
  * carries out its effects.
  */
-abstract class LeaseKeeper {
+abstract class LeaseKeeper implements KeySweep.Client {
 
   private static final Duration REPAIR_INTERVAL = Duration.ofMillis(100);
 
@@ -68,6 +72,7 @@ abstract class LeaseKeeper {
   final FollowedNames followed;
   final DemandedNames demanded;
   final Watches watches;
+  final KeySweep sweep;
 
   private final Client client;
 
@@ -111,8 +116,14 @@ abstract class LeaseKeeper {
   private final Set<String> refusals = new LinkedHashSet<>();
 
   LeaseKeeper(
-      Leases session, Duration drainTimeout, Client client, LongSupplier clock, Executor asking) {
+      Leases session,
+      @Nullable KeyRecords records,
+      Duration drainTimeout,
+      Client client,
+      LongSupplier clock,
+      Executor asking) {
     this.session = session;
+    this.sweep = new KeySweep(this, records, clock, asking);
     this.demanded = new DemandedNames(this, session);
     this.watches = new Watches(this, session);
     this.participation =
@@ -132,7 +143,8 @@ abstract class LeaseKeeper {
   // What is known of leases. For any thread.
 
   /** How long a lease is that was just renewed. */
-  abstract long leaseNanos();
+  @Override
+  public abstract long leaseNanos();
 
   /** The session's lease of this name. The caller holds the session's lock. */
   abstract Glance lease(String name, long nowNanos);
@@ -147,10 +159,14 @@ abstract class LeaseKeeper {
       throws LeaseException;
 
   /** The holders of the names that begin with a prefix. Blocks. */
-  abstract HolderList holders(String prefix) throws LeaseException;
+  @Override
+  public abstract HolderList holders(String prefix) throws LeaseException;
 
   /** How often the server is meant to be asked for changes; 0 if it does not say. */
   abstract long pollNanos();
+
+  /** O9: returns whether another replica gets a key within a short rest. */
+  abstract boolean handsOverQuickly();
 
   /** Returns why requests fail at present. */
   abstract Optional<String> trouble();
@@ -349,7 +365,8 @@ abstract class LeaseKeeper {
     }
   }
 
-  final boolean isClosing() {
+  @Override
+  public final boolean isClosing() {
     return isClosing;
   }
 
@@ -358,7 +375,8 @@ abstract class LeaseKeeper {
     return isClosing || grantsOnlyLocks;
   }
 
-  final void wake() {
+  @Override
+  public final void wake() {
     LockSupport.unpark(thread);
   }
 
@@ -540,7 +558,7 @@ abstract class LeaseKeeper {
       isSilent = participation.isSilent();
     }
     long wakeUp = Math.min(exchange(isSilent), listAtNanos);
-    wakeUp = Math.min(wakeUp, followed.turn());
+    wakeUp = Math.min(wakeUp, Math.min(followed.turn(), sweep.turn()));
     // The session may have found that a lease is over, and may have more to say after that.
     boolean hasChanged = advance();
     warn();
@@ -597,11 +615,7 @@ abstract class LeaseKeeper {
     } else if (effect instanceof ClientEffect.Left<LeasedElection> left) {
       left.election().end();
     } else if (effect instanceof ClientEffect.Refused<LeasedElection> refused) {
-      String refusal =
-          "cannot stand for "
-              + ElectionName.shown(refused.election().name())
-              + ": "
-              + refused.reason();
+      String refusal = refusal(refused.election().name(), refused.reason());
       if (!refusal.equals(refused.election().refusal) && remember(refusals, refusal)) {
         warn(refusal);
       }
@@ -639,6 +653,12 @@ abstract class LeaseKeeper {
       demanded.turn();
       drained.complete(null);
     }
+  }
+
+  /** Describes a refusal by the server. The keys of a lock share one text, and so one warning. */
+  static String refusal(String name, String reason) {
+    String shown = KeyedNames.isKey(name) ? "the keys of " + KeyedNames.lockOf(name) : name;
+    return "cannot stand for " + ElectionName.shown(shown) + ": " + reason;
   }
 
   private void warn() {

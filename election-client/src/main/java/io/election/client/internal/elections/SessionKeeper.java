@@ -1,10 +1,10 @@
 package io.election.client.internal.elections;
 
 import io.election.api.Leader;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.NameSelection;
 import io.election.api.lease.LeaseException;
 import io.election.api.named.Client;
-import io.election.api.named.ElectionName;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedRequest.Browse;
@@ -77,7 +77,7 @@ public final class SessionKeeper extends LeaseKeeper {
       LongSupplier clock,
       Line line,
       Executor asking) {
-    super(session, drainTimeout, client, clock, asking);
+    super(session, null, drainTimeout, client, clock, asking);
     this.session = session;
     this.ttlNanos = ttlNanos;
     this.leaseNanos = ttlNanos;
@@ -97,7 +97,7 @@ public final class SessionKeeper extends LeaseKeeper {
   }
 
   @Override
-  long leaseNanos() {
+  public long leaseNanos() {
     return leaseNanos;
   }
 
@@ -133,7 +133,7 @@ public final class SessionKeeper extends LeaseKeeper {
   }
 
   @Override
-  HolderList holders(String prefix) throws LeaseException {
+  public HolderList holders(String prefix) throws LeaseException {
     List<NamedResponse.Elections> pages = new ArrayList<>();
     Optional<Browse> next = Optional.of(HolderList.firstPage(prefix));
     while (next.isPresent()) {
@@ -159,6 +159,11 @@ public final class SessionKeeper extends LeaseKeeper {
   @Override
   long pollNanos() {
     return 0;
+  }
+
+  @Override
+  boolean handsOverQuickly() {
+    return true;
   }
 
   @Override
@@ -203,12 +208,15 @@ public final class SessionKeeper extends LeaseKeeper {
   }
 
   private void forbidden(Sent sent, ForbiddenNameException forbidden) {
-    synchronized (session) {
-      session.forbidden(
-          sent, forbidden.name(), String.valueOf(forbidden.getMessage()), clock.getAsLong());
+    String name = forbidden.name();
+    String reason = String.valueOf(forbidden.getMessage());
+    if (KeyedNames.isKey(name)) {
+      reason += "; add " + KeyedNames.PREFIX + KeyedNames.lockOf(name) + "=* to its names";
     }
-    refusalListener.accept(
-        "cannot stand for " + ElectionName.shown(forbidden.name()) + ": " + forbidden.getMessage());
+    synchronized (session) {
+      session.forbidden(sent, name, reason, clock.getAsLong());
+    }
+    refusalListener.accept(refusal(name, reason));
   }
 
   private void failed(Sent sent, Throwable failure) {

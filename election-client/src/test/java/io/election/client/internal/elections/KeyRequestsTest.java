@@ -1,0 +1,287 @@
+package io.election.client.internal.elections;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Leader;
+import io.election.api.LockNames;
+import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
+import io.election.api.named.Client;
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
+import io.election.api.named.Operation;
+import io.election.client.internal.elections.DemandedNames.Demanded;
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.LeaseSession;
+import io.election.client.lease.RecordBackend;
+import io.election.client.lease.internal.KeyRecords;
+import io.election.client.named.ClientSession;
+import io.election.engine.loop.Container;
+import io.election.fixtures.LogLines;
+import io.election.tasks.ApplicationThreads;
+import io.election.tasks.CallDenial;
+import io.election.tasks.DirectCall;
+import io.election.tasks.GuardedCall;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The requests and warnings of a client with keys, in virtual time. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class KeyRequestsTest {
+  private static final Duration TTL = Duration.ofSeconds(5);
+  private static final String KEY = LockNames.of("account", 1);
+  private static final String FLOOR = "election-key-floor";
+
+  private final Queue<Runnable> underWay = new ArrayDeque<>();
+  private final List<String> requests = new ArrayList<>();
+  private final Client client = new Client("ada", "");
+  private long nowNanos;
+  private KeyTable table = new KeyTable();
+  private LeaseKeeper keeper = on(table);
+
+  @AutoClose private final LogLines log = LogLines.open();
+
+  @AutoClose
+  private final ApplicationThreads threads =
+      new ApplicationThreads("client", "ada", () -> nowNanos, TTL, Container.NONE);
+
+  @KeyRecords.Quick
+  private static final class QuickTable extends KeyTable {}
+
+  @KeyRecords.Private
+  private static final class PrivateTable extends KeyTable {}
+
+  private LeaseKeeper on(KeyTable records) {
+    table = records;
+    records.listener = requests::add;
+    return new BackendKeeper(
+        new LeaseSession(new Owner("ada", "", "1"), TTL, 0.05, records.callPolicy()),
+        client,
+        TTL,
+        () -> nowNanos,
+        new RecordBackend(records, () -> nowNanos),
+        underWay::add);
+  }
+
+  private CompletableFuture<GuardedCall> ask(String name) {
+    Demanded lock =
+        keeper.demanded.open(
+            name, () -> new LeasedElection(name, client, keeper, threads), Container.NONE);
+    CompletableFuture<GuardedCall> answer =
+        DirectCall.request(lock.lock, lock.election, "the call", null, null).answer();
+    pass(Duration.ZERO);
+    return answer.whenComplete((call, failure) -> lock.close());
+  }
+
+  /** Returns the token. */
+  private long call(String name) {
+    GuardedCall call = Objects.requireNonNull(ask(name).getNow(null), "no answer at once");
+    call.end();
+    pass(Duration.ZERO);
+    return call.token();
+  }
+
+  /** Answers each request at once. */
+  private void pass(Duration time) {
+    long untilNanos = nowNanos + time.toNanos();
+    while (nowNanos <= untilNanos) {
+      long dueNanos = keeper.turn();
+      if (!underWay.isEmpty()) {
+        underWay.remove().run();
+      } else if (dueNanos <= untilNanos) {
+        nowNanos = Math.max(nowNanos, dueNanos);
+      } else {
+        nowNanos = untilNanos;
+        return;
+      }
+    }
+  }
+
+  private List<String> requests(String start) {
+    return requests.stream().filter(request -> request.startsWith(start)).toList();
+  }
+
+  @Test
+  void otherNamesCauseNoRequestForKeys() {
+    call("billing");
+    pass(TTL.multipliedBy(10));
+
+    assertThat(requests)
+        .containsExactly(
+            "read [billing, election-token-floor]",
+            "write billing",
+            "read [billing]",
+            "write billing");
+  }
+
+  @Test
+  void sweepsOnlyItsOwnLocksAndEndsWhenIdle() {
+    String foreign = LockNames.of("accounts", 1);
+    table.write(new LeaseRecord(foreign, null, 7, TTL, ""), "");
+
+    call(KEY);
+    pass(TTL.multipliedBy(100));
+
+    assertThat(table.rows).containsOnlyKeys(foreign, FLOOR);
+    assertThat(requests("list")).hasSize(3).containsOnly("list election-key/account=");
+    assertThat(call(KEY)).isEqualTo(2);
+    assertThat(log.told()).isEmpty();
+  }
+
+  @Test
+  void keysDoNotChangeTheTokensOfOtherNames() {
+    assertThat(call("billing")).isEqualTo(1);
+    table.write(new LeaseRecord(FLOOR, null, 1L << 40, Duration.ZERO, ""), "");
+
+    // More names than a client remembers.
+    for (int key = 0; key < 4_200; key++) {
+      assertThat(call(LockNames.of("account", key))).isGreaterThan(1L << 40);
+    }
+    pass(TTL.multipliedBy(2));
+
+    assertThat(call("billing")).isEqualTo(2);
+    assertThat(call("reports")).isEqualTo(1);
+    assertThat(table.rows).containsOnlyKeys("billing", "reports", FLOOR);
+    assertThat(requests("delete")).hasSize(21).containsOnly("delete 200");
+  }
+
+  @Test
+  void tokensOfKeysExceedTheSharedFloorToo() {
+    table.write(new LeaseRecord("election-token-floor", null, 100, Duration.ZERO, ""), "");
+
+    assertThat(call(KEY)).isEqualTo(101);
+  }
+
+  @Test
+  void aRefusedDeleteWarnsOnceAndIsTriedAgainWithoutAList() {
+    table.deletes = false;
+    for (int round = 0; round < 100; round++) {
+      call(LockNames.of("account", round));
+      call(LockNames.of("order", round));
+      pass(TTL);
+      assertThat(keeper.trouble()).isEmpty();
+    }
+
+    assertThat(log.told())
+        .singleElement()
+        .asString()
+        .contains("WARNING", "locks work", "does not implement LeaseRecords.delete");
+    assertThat(requests("list")).hasSize(4);
+    pass(TTL.multipliedBy(100));
+    requests.clear();
+    pass(TTL.multipliedBy(100));
+    assertThat(requests).as("while it is idle").isEmpty();
+
+    table.deletes = true;
+    call(KEY);
+    call(LockNames.of("order", 1));
+    pass(TTL.multipliedBy(2));
+    assertThat(table.rows).containsOnlyKeys(FLOOR);
+  }
+
+  @Test
+  void listsThatKeepFailingWarnOnceAndEnd() {
+    table.listener =
+        request -> {
+          requests.add(request);
+          if (request.startsWith("list")) {
+            throw new IllegalStateException("no list");
+          }
+        };
+
+    call(KEY);
+    pass(TTL.multipliedBy(1_000));
+
+    assertThat(log.told()).singleElement().asString().contains("WARNING", "no list");
+    assertThat(requests("list")).hasSize(6);
+    assertThat(keeper.trouble()).isEmpty();
+  }
+
+  @Test
+  void anApplicationThatElectsAloneNeverSweeps() {
+    keeper = on(new PrivateTable());
+
+    call(KEY);
+    pass(TTL.multipliedBy(10));
+
+    assertThat(requests("list")).isEmpty();
+  }
+
+  @Test
+  void onlyWaitingKeysArePolledFasterAndOnlyOnOurTable() throws LeaseException {
+    assertThat(pollsInOneSecond(new QuickTable(), KEY)).isEqualTo(25);
+    assertThat(pollsInOneSecond(new QuickTable(), "billing")).isEqualTo(5);
+    assertThat(pollsInOneSecond(new KeyTable(), KEY)).isEqualTo(5);
+  }
+
+  private int pollsInOneSecond(KeyTable records, String name) throws LeaseException {
+    keeper = on(records);
+    new RecordBackend(records, () -> nowNanos)
+        .acquire(List.of(name), new Owner("bob", "", "2"), TTL);
+    assertThat(ask(name)).isNotDone();
+    requests.clear();
+    pass(Duration.ofSeconds(1));
+    return requests("read [" + name + ", ").size();
+  }
+
+  @Test
+  void aLoginThatIsLimitedToNamesIsToldOnceWhatToAllow() {
+    keeper =
+        new SessionKeeper(
+            new ClientSession(UUID.randomUUID(), client, TTL.toMillis()),
+            client,
+            TTL.toNanos(),
+            TTL,
+            () -> nowNanos,
+            new ForbiddingLine(),
+            underWay::add);
+
+    List<CompletableFuture<GuardedCall>> calls = List.of(ask(KEY), ask(LockNames.of("account", 2)));
+    pass(TTL.multipliedBy(4));
+
+    String remedy = "only billing; add election-key/account=* to its names";
+    assertThat(calls)
+        .allSatisfy(
+            call -> assertThat(CallDenial.of(call.getNow(null)).toString()).contains(remedy));
+    assertThat(log.told())
+        .filteredOn(line -> line.startsWith("WARNING"))
+        .singleElement()
+        .asString()
+        .contains(remedy);
+  }
+
+  private final class ForbiddingLine implements SessionKeeper.Line {
+    @Override
+    public NamedResponse ask(NamedRequest request) throws ForbiddenNameException {
+      List<? extends Operation> operations =
+          request instanceof NamedRequest.Attach attach
+              ? attach.claims()
+              : ((NamedRequest.KeepAlive) request).operations();
+      for (Operation operation : operations) {
+        if (operation instanceof Operation.Want want) {
+          throw new ForbiddenNameException(want.wish().name(), "only billing");
+        }
+      }
+      // An idle keep-alive is answered late.
+      nowNanos += TTL.toNanos() / 50;
+      return request instanceof NamedRequest.Attach
+          ? new NamedResponse.Attached(1, TTL.toMillis(), 0)
+          : new NamedResponse.KeptAlive(1, 1, List.of());
+    }
+
+    @Override
+    public Optional<Leader> leaderOf(String name) {
+      return Optional.empty();
+    }
+  }
+}

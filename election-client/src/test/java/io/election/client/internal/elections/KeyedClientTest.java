@@ -1,0 +1,126 @@
+package io.election.client.internal.elections;
+
+import static io.election.fixtures.Awaiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.election.api.Election;
+import io.election.api.LockNames;
+import io.election.api.lease.JobStore;
+import io.election.client.LeasedElections;
+import io.election.client.lease.RecordBackend;
+import io.election.tasks.internal.MemoryJobStore;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Locks for keys in a client with its own threads. */
+class KeyedClientTest {
+  private static final String KEY = LockNames.of("account", 1);
+
+  private final KeyTable table =
+      new KeyTable() {
+        @Override
+        public Optional<JobStore> jobStore() {
+          return Optional.of(new MemoryJobStore());
+        }
+      };
+
+  @AutoClose
+  private final LeasedElections elections =
+      LeasedElections.on(clock -> new RecordBackend(table, clock))
+          .name("ada")
+          .ttl(LeasedElections.SHORTEST_TTL)
+          .open();
+
+  @Test
+  void aKeyIsOnlyALock() {
+    List<Runnable> uses =
+        List.of(
+            () -> elections.election(KEY),
+            () -> elections.partitions(KEY, 4),
+            () -> elections.runOnce(KEY, Instant.EPOCH, () -> {}));
+
+    for (Runnable use : uses) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(use::run)
+          .withMessageContainingAll(KEY + " is the lock for a key", "runExclusively");
+    }
+    assertThat(table.rows).isEmpty();
+  }
+
+  @Test
+  void anotherNameUnderThePrefixStaysAnElection() throws InterruptedException {
+    Election election = elections.election("election-key/rotation");
+
+    assertThat(election.awaitLeadership(Duration.ofMinutes(1))).isPresent();
+  }
+
+  @Test
+  void aWatchShowsTheHolderOfAKey() {
+    Election watch = elections.watch(KEY);
+
+    elections.runExclusively(KEY, () -> await("the holder", () -> watch.leader().isPresent()));
+    elections.leave(KEY);
+
+    assertThat(elections.runExclusively(KEY, () -> {})).isTrue();
+  }
+
+  @Test
+  void theClientKeepsNoKey() {
+    List<WeakReference<String>> names = new ArrayList<>();
+    for (int number = 0; number < 200; number++) {
+      names.add(use(LockNames.of("account", number)));
+    }
+
+    await("the sweep", () -> table.rows.size() == 1);
+    await(
+        "the end of all references",
+        () -> {
+          System.gc();
+          return names.stream().allMatch(name -> name.refersTo(null));
+        });
+  }
+
+  private WeakReference<String> use(String key) {
+    assertThat(elections.runExclusively(key, () -> {})).isTrue();
+    return new WeakReference<>(key);
+  }
+
+  @Test
+  void neitherARenewalNorAStopWaitsForASweep() {
+    CountDownLatch sweeps = new CountDownLatch(1);
+    CountDownLatch answer = new CountDownLatch(1);
+    AtomicInteger writes = new AtomicInteger();
+    AtomicInteger answered = new AtomicInteger();
+    table.listener =
+        request -> {
+          if (request.startsWith("list")) {
+            sweeps.countDown();
+            await(answer);
+            answered.incrementAndGet();
+          } else if (request.startsWith("write")) {
+            writes.incrementAndGet();
+          }
+        };
+
+    elections.runExclusively(
+        KEY,
+        () -> {
+          await(sweeps);
+          int before = writes.get();
+          await("two renewals", () -> writes.get() >= before + 2);
+        });
+    elections.close();
+
+    assertThat(answered).hasValue(0);
+    answer.countDown();
+  }
+}
