@@ -14,6 +14,7 @@ import io.election.simulator.invariant.Invariants;
 import io.election.simulator.invariant.WatchedCluster;
 import io.election.simulator.jobs.JobStory;
 import io.election.simulator.jobs.JobsTrial;
+import io.election.simulator.keys.KeysTrial;
 import io.election.simulator.transcript.StoryHarness;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,7 @@ class MutantsAreCaughtTest {
   private static final String TRANSCRIPT = "transcript ";
   private static final String JOBS = "JobsTrial ";
   private static final String RECORDS = "RecordsTrial ";
+  private static final String KEYS = "KeysTrial ";
 
   /** What every server has to pass whose leases others elect by. */
   private static final String LEASES = "LeaseTrial";
@@ -82,6 +84,9 @@ class MutantsAreCaughtTest {
     }
     if (judge.startsWith(RECORDS)) {
       return world.run(RecordsTrial.Seeds.class, judge.substring(RECORDS.length()));
+    }
+    if (judge.startsWith(KEYS)) {
+      return world.run(KeysTrial.Seeds.class, judge.substring(KEYS.length()));
     }
     if (judge.contains("#")) {
       return world.run(JobStory.class, judge);
