@@ -47,6 +47,7 @@ public final class LeaseTable implements LeaseRecords {
   private final DatabaseThreads threads;
   private final TableSetup setup;
   private final BatchWriter writer;
+  private final OwnWrites ownWrites;
   private final JobTable jobs;
 
   /** Ends when the search for the table in the background has ended. */
@@ -78,6 +79,7 @@ public final class LeaseTable implements LeaseRecords {
     setup = new TableSetup(TableKind.LEASES, threads, options, migrations, ttl);
     jobs = new JobTable(threads, setup.sibling(JobTable.KIND), deadlines);
     writer = new BatchWriter(new Statements(), System::nanoTime, deadlines.statement().toNanos());
+    ownWrites = new OwnWrites(deadlines.statement());
     firstLook = setup.begin();
   }
 
@@ -141,18 +143,35 @@ public final class LeaseTable implements LeaseRecords {
 
   @Override
   public WriteResults writeAll(List<Stored> writes) throws LeaseException {
-    WriteResults results = writer.writeAll(writes);
+    WriteResults results = writeOnce(writes);
     if (results.written().isEmpty()
         && results.failed().values().stream().anyMatch(SqlFailures::isLock)) {
       // Replicas that race lock a row for a moment, which is no trouble. No other name waits here.
       LockSupport.parkNanos(COMMIT_NANOS);
-      results = writer.writeAll(writes);
+      results = writeOnce(writes);
     }
     // Replicas and sweeps race for the rows of keys all the time, so a lock means a lost race.
     results
         .failed()
         .entrySet()
         .removeIf(row -> KeyedNames.isKey(row.getKey()) && SqlFailures.isLock(row.getValue()));
+    return results;
+  }
+
+  /** A row that another write of this process has locked counts as a lost race. */
+  private WriteResults writeOnce(List<Stored> writes) throws LeaseException {
+    OwnWrites.Write own = ownWrites.begin(Dialect.names(writes));
+    WriteResults results;
+    try (own) {
+      results = writer.writeAll(writes);
+    }
+    Map<String, LeaseException> failed = results.failed();
+    List<String> locked =
+        failed.entrySet().stream()
+            .filter(row -> SqlFailures.isLock(row.getValue()))
+            .map(Map.Entry::getKey)
+            .toList();
+    failed.keySet().removeAll(own.awaitOthers(locked));
     return results;
   }
 
@@ -193,7 +212,7 @@ public final class LeaseTable implements LeaseRecords {
             .toList();
     Set<String> written = new HashSet<>();
     for (List<Stored> part : BatchWriter.inParts(rows)) {
-      try {
+      try (OwnWrites.Write own = ownWrites.begin(Dialect.names(part))) {
         written.addAll(threads.call(call -> write.run(call, table, part)));
       } catch (SQLException failure) {
         if (SqlFailures.isOfConnection(failure) || SqlFailures.isReadOnly(failure)) {
