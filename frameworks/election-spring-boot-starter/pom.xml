@@ -17,7 +17,7 @@
     <module.name>election.spring.boot.starter</module.name>
     <slow.tests>SpringNeighboursTest,LockTableTest,LeaderListenerTest,JobThreadsAtStopTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,OuterTransactionTest,HeldEntitiesTest,LockedRowsTest,AdminTest,ReleasedShopTest,ReleasedWarehouseTest,ReleasedBankTest,ReleasedTicketsTest,ReleasedDepotTest,ReleasedLibraryTest,ReleasedBakeryTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringOnDemandTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
     <smoke.tests>SpringContractTest,ReleasedShopTest,ReleasedBankTest,ReleasedTicketsTest,MessageListenersTest</smoke.tests>
-    <medium.tests>MessageListenersTest,ReleasedBankTest,ReleasedTicketsTest,SpringContractTest,UnusableDatabaseTest</medium.tests>
+    <medium.tests>AwaitedTasksTest,MessageListenersTest,ReleasedBankTest,ReleasedTicketsTest,SpringContractTest,UnusableDatabaseTest</medium.tests>
     <!-- The jar is compiled against the older line, and runs on both. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>

@@ -8,6 +8,8 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Exclusive;
 import io.election.api.NotLeaderException;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
@@ -267,6 +270,25 @@ class AwaitedTasksTest {
 
     replica.close();
 
+    assertThat(caller.gotLock).isCompletedWithValue(false);
+  }
+
+  @Test
+  void locksEndAsUsualOnAMember(@TempDir Path data) throws IOException {
+    var member =
+        contexts.start(
+            List.of(WaitingPool.class, Billing.class, LateCaller.class, Contexts.Real.class),
+            "node.id=1",
+            "election.data-dir=" + data,
+            MembersTest.addressKeys().get(0));
+    LateCaller caller = member.getBean(LateCaller.class);
+    await("it leads", member.getBean(Election.class)::isLeader);
+    member.getBean(Billing.class).bill(() -> {});
+    CompletableFuture<Void> task = begin(member.getBean(Executor.class), caller.gotLock::join);
+
+    member.close();
+
+    assertThat(task).succeedsWithin(PATIENCE);
     assertThat(caller.gotLock).isCompletedWithValue(false);
   }
 
