@@ -19,7 +19,7 @@
     <cdi.version>4.0.1</cdi.version>
     <interceptors.version>2.1.0</interceptors.version>
     <weld.version>5.1.6.Final</weld.version>
-    <slow.tests>CdiFollowingTest,CdiCombinationsTest,CdiKitTest,LockEdgesTest,CdiContractTest,CdiJobContractTest,ReplicasTest,ServerJobsTest,SuspensionTest</slow.tests>
+    <slow.tests>CdiKeyTest,CdiFollowingTest,CdiCombinationsTest,CdiKitTest,LockEdgesTest,CdiContractTest,CdiJobContractTest,ReplicasTest,ServerJobsTest,SuspensionTest</slow.tests>
     <smoke.tests>CdiContractTest</smoke.tests>
     <medium.tests>CdiContractTest</medium.tests>
   </properties>

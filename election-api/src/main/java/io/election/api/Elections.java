@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * The named elections of a cluster, a database, etcd or Kubernetes, each with a leader of its own.
  * A name needs no configuration.
  *
- * <p>Use a bounded set of names. Each name leaves a row in a database, or a Lease on Kubernetes,
- * which Election never deletes. A Raft cluster limits the names that are in use at one time.
+ * <p>Use a bounded set of names, except for those of {@link LockNames}. Each other name leaves a
+ * row in a database, or a Lease on Kubernetes, which Election never deletes. A Raft cluster limits
+ * the names that are in use at one time.
  */
 public interface Elections {
 
@@ -119,9 +120,8 @@ public interface Elections {
    * ends, but can lose updates above read committed, as by default on MySQL and MariaDB. A reactive
    * one does not keep the name.
    *
-   * <p>A name for each key, such as {@code "order-" + id}, leaves a row or a Lease for each key on
-   * a database or Kubernetes. If the keys have no bound, hash them into a fixed number of names.
-   * Change that number only while all replicas are stopped.
+   * <p>For a lock for each key, take the name from {@link LockNames#of}. A name such as {@code
+   * "order-" + id} would leave a row or a Lease for each key on a database or Kubernetes.
    *
    * @return false if other work or a lasting leader holds the name, so that the task has not run;
    *     also inside another call

@@ -45,7 +45,7 @@ public @interface Exclusive {
   /**
    * The name of the lock, such as {@code stock}. It must differ from the name of the application.
    * Expressions are expanded as in {@link LeaderOnly#value}, and cannot name an argument. For a
-   * lock for each key, use {@link Elections#runExclusively}.
+   * lock for each key, mark a parameter with {@link LockKey}.
    */
   @Nonbinding
   String value();

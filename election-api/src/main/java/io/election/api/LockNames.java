@@ -5,7 +5,7 @@ import io.election.api.internal.KeyedNames;
 /**
  * Makes the name of the lock for one key, such as an account or an order. The calls of one key do
  * not overlap, and different keys run at once. Unlike other names, it leaves no row and no Lease
- * behind, so the keys need no bound.
+ * behind, so the keys need no bound. A {@link LockKey} takes the same lock.
  *
  * <pre>{@code
  * elections.callExclusively(LockNames.of("account", accountId), () -> withdraw(accountId));

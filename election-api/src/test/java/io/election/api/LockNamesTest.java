@@ -111,7 +111,7 @@ class LockNamesTest {
     assertRefused("a key of the lock a is an empty text", 1, "");
     assertRefused("a key of the lock a contains a lone surrogate", "\uD800");
     for (Object part : List.of(1.5, 'c', true, new Pair(1, 2), new Nested(new AccountId(1)))) {
-      assertRefused("a key of the lock a is a ", part);
+      assertRefused("a key of the lock a has the type ", part);
     }
   }
 

@@ -130,6 +130,7 @@ class DatabaseJobsTest {
                   false,
                   false,
                   null,
+                  null,
                   new LeaderOnlyRules()),
               () -> election,
               () -> (resources, database) -> Optional.empty());

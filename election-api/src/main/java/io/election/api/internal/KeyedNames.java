@@ -129,7 +129,7 @@ public final class KeyedNames {
     if (value == null) {
       throw refusal(lock, "is null");
     } else if (!isValue(value.getClass())) {
-      throw refusal(lock, "is a " + value.getClass().getName() + "; pass " + TYPES);
+      throw refusal(lock, "has the type " + value.getClass().getName() + "; pass " + TYPES);
     }
     String text = value instanceof Enum<?> constant ? constant.name() : value.toString();
     if (text.isEmpty()) {

@@ -140,6 +140,7 @@ final class CdiApplication {
                         + use.interceptor().getName()))
         .forEach(problems::add);
     for (GuardedUse use : uses.values().stream().flatMap(List::stream).toList()) {
+      problems.attempt(() -> application.kinds().add(declaration(use)));
       if (use.isScheduled()) {
         problems.attempt(() -> declaration(use, "", "", new JobSchedule.Local(false)));
       }
@@ -285,17 +286,9 @@ final class CdiApplication {
     MethodGuard guard = guardsByMethod.get(id);
     if (guard == null) {
       String written = use.guard().name();
-      GuardDeclaration declared =
-          GuardDeclaration.read(
-              use.bean(),
-              use.method(),
-              new GuardAnnotation(expanded(written), use.onFollower(), use.guard().isExclusive()),
-              use.annotated()::getAnnotation,
-              CdiRules.SHARED,
-              this::key);
       GuardedMethod method =
           application.guard(
-              declared,
+              declaration(use),
               () -> election(written),
               () -> found.fences.hooking(use, Settings.unchecked(keys)));
       Election election = method.election();
@@ -310,6 +303,18 @@ final class CdiApplication {
       guardsByMethod.put(id, guard);
     }
     return guard;
+  }
+
+  private GuardDeclaration declaration(GuardedUse use) {
+    GuardAnnotation written = use.guard();
+    return GuardDeclaration.read(
+        use.bean(),
+        use.method(),
+        new GuardAnnotation(
+            expandedIfUsable(written.name()), use.onFollower(), written.isExclusive()),
+        use.annotated()::getAnnotation,
+        CdiRules.SHARED,
+        this::key);
   }
 
   private ServerJob job(GuardedUse use, Election election, int number, JobSchedule schedule) {

@@ -9,6 +9,7 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.calls.internal.GuardWarnings;
+import io.election.framework.calls.internal.KeyRules;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.JobDeclaration;
@@ -61,6 +62,7 @@ final class CdiRules {
           .ifPresent(problems::add);
     }
     Class<?> bean = type.getJavaClass();
+    problems.addAll(KeyRules.unguardedMarks(bean, uses.stream().map(GuardedUse::method).toList()));
     supertypes(bean)
         .flatMap(CdiRules::annotatedMethods)
         .filter(method -> Modifier.isAbstract(method.getModifiers()) || method.isDefault())

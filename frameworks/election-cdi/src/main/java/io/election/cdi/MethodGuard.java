@@ -127,7 +127,7 @@ final class MethodGuard {
       GuardedCall hold = GuardedCall.begin(election, method.description());
       transaction.whenComplete((committed, failure) -> hold.end());
     }
-    return method.call(context::proceed);
+    return method.call(context.getParameters(), context::proceed);
   }
 
   private void timeOut(InvocationContext context, Object timer) throws Exception {

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.LeaseControl;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.WatchableElections;
@@ -168,7 +169,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized RestartableElection election(String name) {
-    Kind former = kinds.makeLasting(ElectionName.check(name));
+    Kind former = kinds.makeLasting(checked(name));
     if (former == Kind.EXCLUSIVE) {
       String refusal =
           "election(\""
@@ -218,10 +219,15 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private RestartableElection declare(String name) {
-    if (!entered.containsKey(ElectionName.check(name))) {
+    if (!entered.containsKey(checked(name))) {
       kinds.enter(name);
     }
     return open(name);
+  }
+
+  /** The client would refuse a key's name only at the start. */
+  private static String checked(String name) {
+    return KeyedNames.requireNoKey(ElectionName.check(name), "an election");
   }
 
   private RestartableElection open(String name) {
@@ -366,6 +372,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public Partitions partitions(String name, int count) {
+    KeyedNames.requireNoKey(name, "a group of partitions");
     RestartablePartitions opened =
         new RestartablePartitions(new PartitionGroup(name, count), this::forget);
     List<Consumer<? super Partitions>> told;

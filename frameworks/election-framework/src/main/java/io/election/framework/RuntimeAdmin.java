@@ -13,6 +13,7 @@ import io.election.api.admin.AdminException;
 import io.election.api.admin.AdminException.Kind;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.QuietElection;
 import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
@@ -301,12 +302,12 @@ final class RuntimeAdmin implements ElectionAdmin {
         () -> holdingOrKnowing(election).participant().leaders().release(election));
   }
 
-  /** Only its holder knows a name of {@code runExclusively}. */
+  /** Only its holder knows a name of {@code runExclusively}. A key is known by its lock. */
   private Running holdingOrKnowing(String election) {
     Running present = require(running.get());
     return present.named().usesLocks() && present.participant().leaders().holds(election)
         ? present
-        : knowing(election);
+        : knowing(KeyedNames.lockOf(election));
   }
 
   /** Other applications may share the server, so only this replica's names are changed. */

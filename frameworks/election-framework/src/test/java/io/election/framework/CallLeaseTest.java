@@ -77,8 +77,10 @@ class CallLeaseTest {
       assertThat(outer.mayWork()).isTrue();
     }
 
-    assertThat(method.call(() -> "ran")).isNull();
-    assertThat(method.call(outer, () -> method.call(() -> LeaderCall.current().token())))
+    assertThat(method.call(Guards.NO_ARGUMENTS, () -> "ran")).isNull();
+    assertThat(
+            method.call(
+                outer, () -> method.call(Guards.NO_ARGUMENTS, () -> LeaderCall.current().token())))
         .isEqualTo(token);
     application.stop();
     assertThat(outer.mayWork()).isFalse();
@@ -95,6 +97,7 @@ class CallLeaseTest {
     try (LogLines log = LogLines.open()) {
       Object mayWork =
           method.call(
+              Guards.NO_ARGUMENTS,
               () -> {
                 LeaderCall.current().interruptOnLoss();
                 elections.leave("billing");
@@ -102,7 +105,7 @@ class CallLeaseTest {
                     .isInstanceOf(InterruptedException.class);
                 assertThat(elections.election("billing").awaitLeadership(Duration.ofMinutes(1)))
                     .isPresent();
-                assertThatThrownBy(() -> method.call(() -> "ran"))
+                assertThatThrownBy(() -> method.call(Guards.NO_ARGUMENTS, () -> "ran"))
                     .isInstanceOf(NotLeaderException.class);
                 return LeaderCall.current().mayWork();
               });
@@ -117,7 +120,8 @@ class CallLeaseTest {
     start(false, "1m");
     for (int index = 0; index < 20; index++) {
       assertThat(
-              guard(application.runtime().elections().election("name-" + index)).call(() -> "ran"))
+              guard(application.runtime().elections().election("name-" + index))
+                  .call(Guards.NO_ARGUMENTS, () -> "ran"))
           .isEqualTo("ran");
     }
   }
@@ -127,8 +131,8 @@ class CallLeaseTest {
     GuardedMethod method = start(false, "1m");
     application.stop();
     try (LogLines log = LogLines.open()) {
-      method.call(() -> "ran");
-      method.call(() -> "ran");
+      method.call(Guards.NO_ARGUMENTS, () -> "ran");
+      method.call(Guards.NO_ARGUMENTS, () -> "ran");
       assertThat(log.told()).filteredOn(line -> line.contains("is skipped")).hasSize(1);
     }
   }
@@ -150,6 +154,7 @@ class CallLeaseTest {
 
     Object ran =
         method.call(
+            Guards.NO_ARGUMENTS,
             () -> {
               elections.leave("billing");
               draining.await();
@@ -157,6 +162,7 @@ class CallLeaseTest {
                   catchThrowable(
                       () ->
                           method.call(
+                              Guards.NO_ARGUMENTS,
                               () -> {
                                 LeaderCall.current().interruptOnLoss();
                                 return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
@@ -179,7 +185,7 @@ class CallLeaseTest {
     assertThatThrownBy(
             () ->
                 GuardedCall.ofDelivery(election, "listener", null)
-                    .proceed(() -> other.call(() -> "ran")))
+                    .proceed(() -> other.call(Guards.NO_ARGUMENTS, () -> "ran")))
         .isInstanceOf(NotLeaderException.class);
   }
 }

@@ -57,6 +57,7 @@ class GuardedCallTest {
         new FutureTask<>(
             () ->
                 method.call(
+                    Guards.NO_ARGUMENTS,
                     () -> {
                       begun.countDown();
                       end.await();

@@ -11,6 +11,8 @@ import java.util.Optional;
 /** Guards {@link Runnable#run} as a framework would. */
 final class Guards {
 
+  static final Object[] NO_ARGUMENTS = {};
+
   private Guards() {}
 
   static GuardedMethod of(
@@ -19,7 +21,7 @@ final class Guards {
     Method run = Runnable.class.getMethod("run");
     return application.guard(
         new GuardDeclaration(
-            Runnable.class, run, name, onFollower, false, false, null, new LeaderOnlyRules()),
+            Runnable.class, run, name, onFollower, false, false, null, null, new LeaderOnlyRules()),
         () -> election,
         () -> (resources, database) -> Optional.empty());
   }

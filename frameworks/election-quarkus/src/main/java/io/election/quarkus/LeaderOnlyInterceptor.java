@@ -62,7 +62,7 @@ class LeaderOnlyInterceptor {
     return context.getMethod().getReturnType() == Uni.class
         ? Uni.createFrom()
             .context(Unchecked.function(shared -> whenSubscribed(context, rest, shared)))
-        : method(context).call(rest);
+        : method(context).call(context.getParameters(), rest);
   }
 
   private Uni<?> whenSubscribed(

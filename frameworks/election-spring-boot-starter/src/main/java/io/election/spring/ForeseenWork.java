@@ -94,7 +94,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   private void checkLocks(
       ApplicationElections application, List<GuardDeclaration> all, RefusedMethods refusals) {
     NameKinds names = application.kinds();
-    all.forEach(names::add);
+    all.forEach(use -> refusals.attempt(() -> names.add(use)));
     GuardedMethods methods = beans.getBean(GuardedMethods.class);
     List<JobSpec> jobs =
         all.stream()

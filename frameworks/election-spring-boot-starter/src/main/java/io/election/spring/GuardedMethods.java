@@ -13,6 +13,7 @@ import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.GuardWarnings;
+import io.election.framework.calls.internal.KeyRules;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
@@ -206,6 +207,7 @@ final class GuardedMethods {
                   }
                   return found;
                 });
+    KeyRules.unguardedMarks(bean, annotated.keySet()).forEach(refusals::add);
     Map<Method, GuardDeclaration> uses = new LinkedHashMap<>();
     annotated.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))

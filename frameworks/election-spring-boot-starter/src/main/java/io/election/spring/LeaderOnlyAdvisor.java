@@ -122,7 +122,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
           ReactorCalls.mono(guard, cancelledCallTime(), () -> proceed(copy(call)));
       case SpringRules.FLUX ->
           ReactorCalls.flux(guard, cancelledCallTime(), () -> proceed(copy(call)));
-      default -> guard.call(() -> proceed(call));
+      default -> guard.call(call.getArguments(), () -> proceed(call));
     };
   }
 

@@ -6,6 +6,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.ClassFile.Code;
 import io.election.framework.calls.ThisCallReader.Call;
 import io.election.framework.internal.GuardAnnotation;
+import io.election.framework.internal.KeyMark;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.lang.invoke.MethodType;
@@ -248,7 +249,16 @@ public final class SelfCalls {
     Use ofEntry = guarded.get(entry);
     String name = entry.substring(0, entry.indexOf('('));
     String caller = name.equals("<init>") ? "the constructor" : name + "()";
-    if (!hasElection(entry, use)) {
+    if (!KeyMark.of(use.bean(), use.method()).isEmpty()) {
+      // A bridge, and an override that calls super, pass on the key whose lock they hold.
+      if (!use.equals(ofEntry) || call.isDeferred() || !isOwnCall(entry, call)) {
+        report(
+            use,
+            call.isPlain() || call.isAlwaysOnBean(),
+            caller
+                + " calls it on the same object, past the proxy, so it would run without the lock of its key; move the method to another bean");
+      }
+    } else if (!hasElection(entry, use)) {
       boolean mayHoldLock = locksInCode || isCalled(entry, use);
       report(
           use,
@@ -273,6 +283,15 @@ public final class SelfCalls {
                   + ofEntry.description()
                   + " calls it on the same object, past the proxy; add @Fenced to the caller");
     }
+  }
+
+  private boolean isOwnCall(String entry, Call call) {
+    return call.kind() != Call.Kind.VIRTUAL
+        || bodies.stream()
+            .filter(body -> body.signature().equals(entry))
+            .findFirst()
+            .filter(body -> (body.code().access() & BRIDGE) != 0)
+            .isPresent();
   }
 
   private boolean hasElection(String method, Use use) {

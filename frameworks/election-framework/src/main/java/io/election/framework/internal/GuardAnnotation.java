@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,11 @@ public record GuardAnnotation(String name, OnFollower onFollower, boolean isExcl
    * on the method, on one that it overrides, on a type of the bean, or inside another annotation.
    */
   public static boolean reaches(Class<? extends Annotation> kind, Class<?> bean, Method method) {
+    return reaches(kind::equals, bean, method);
+  }
+
+  /** The same for any annotation of a kind. */
+  public static boolean reaches(Predicate<Class<?>> kind, Class<?> bean, Method method) {
     Set<Class<?>> seen = new HashSet<>();
     return supertypes(bean)
         .flatMap(type -> Stream.<AnnotatedElement>concat(Stream.of(type), versions(method, type)))
@@ -78,10 +84,11 @@ public record GuardAnnotation(String name, OnFollower onFollower, boolean isExcl
             .flatMap(GuardAnnotation::supertypes));
   }
 
-  private static boolean carries(AnnotatedElement element, Class<?> kind, Set<Class<?>> seen) {
+  private static boolean carries(
+      AnnotatedElement element, Predicate<Class<?>> kind, Set<Class<?>> seen) {
     return Stream.of(element.getDeclaredAnnotations())
         .map(Annotation::annotationType)
-        .anyMatch(type -> type == kind || (seen.add(type) && carries(type, kind, seen)));
+        .anyMatch(type -> kind.test(type) || (seen.add(type) && carries(type, kind, seen)));
   }
 
   /** Returns the method itself, or those that it overrides, among the methods of one type. */

@@ -1,6 +1,7 @@
 package io.election.framework.jobs;
 
 import io.election.api.LeaderScheduler;
+import io.election.api.internal.KeyedNames;
 import io.election.api.named.ElectionName;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.schedule.JobSchedule;
@@ -115,7 +116,9 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
 
   @Override
   public CodeJobBuilder election(String name) {
-    election = checked("", () -> ElectionName.check(name));
+    election =
+        checked(
+            "", () -> KeyedNames.requireNoKey(ElectionName.check(name), "the election of a job"));
     return this;
   }
 

@@ -1,6 +1,7 @@
 package io.election.framework.jobs;
 
 import io.election.api.LeaderCall;
+import io.election.api.internal.KeyedNames;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyRules;
@@ -77,7 +78,8 @@ public final class UnrecordedCalls {
             CallScope.all(Task.class).stream().map(Task::calls))
         .findFirst()
         .filter(calls -> LeaderCall.find().isEmpty() && calls.warned.size() < MOST_NAMES)
-        .ifPresent(calls -> calls.warn("the exclusive task of " + name, UNGUARDED));
+        .ifPresent(
+            calls -> calls.warn("the exclusive task of " + KeyedNames.lockOf(name), UNGUARDED));
   }
 
   /** Takes the cause as the end of a sentence about the method. */

@@ -2,6 +2,7 @@ package io.election.quarkus.internal;
 
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.MessageRules;
+import io.election.framework.calls.internal.KeyRules;
 import io.election.framework.internal.GuardAnnotation;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
@@ -87,6 +88,9 @@ public class ConsumerValidation implements BuildCompatibleExtension {
         (bean, methods) ->
             methods.forEach(
                 (method, guard) -> problem(bean, method, guard).ifPresent(messages::error)));
+    guarded.forEach(
+        (bean, methods) ->
+            KeyRules.unguardedMarks(bean, methods.keySet()).forEach(messages::error));
   }
 
   private Optional<String> problem(Class<?> bean, Method method, GuardAnnotation guard) {

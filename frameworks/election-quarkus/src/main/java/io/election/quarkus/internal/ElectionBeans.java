@@ -178,6 +178,11 @@ public class ElectionBeans {
     return guard;
   }
 
+  /** Checks a guarded method before its first call. */
+  public void declare(Class<?> bean, Method method, GuardAnnotation annotation) {
+    application.kinds().add(declaration(new Use(bean, method, annotation)));
+  }
+
   private GuardDeclaration declaration(Use use) {
     return GuardDeclaration.read(
         use.bean(),

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param election the expanded name; empty for the default election
  * @param onFollower for a lock, what a call does if the lock is busy
  * @param waitAtMost null for the wait of the application
+ * @param key null unless the method has one lock for each key
  * @param rules those of the framework for this method
  */
 public record GuardDeclaration(
@@ -31,6 +32,7 @@ public record GuardDeclaration(
     boolean isExclusive,
     boolean isFenced,
     @Nullable Duration waitAtMost,
+    @Nullable MethodKey key,
     LeaderOnlyRules rules) {
 
   /**
@@ -39,7 +41,7 @@ public record GuardDeclaration(
    * @param guard with its name expanded, and the answer that a follower really gives
    * @param annotations finds an annotation of the method as the framework does, or returns null
    * @param keys the application's configuration, for expressions
-   * @throws StartRefusedException if the wait is no duration
+   * @throws StartRefusedException if the wait is no duration, or the key is refused
    */
   public static GuardDeclaration read(
       Class<?> bean,
@@ -57,6 +59,7 @@ public record GuardDeclaration(
         guard.isExclusive(),
         annotations.apply(Fenced.class) != null,
         waitOf(LeaderOnlyRules.describe(bean, method), wait, keys),
+        KeyRules.keyOf(bean, method, guard),
         rules);
   }
 

@@ -51,6 +51,7 @@ public final class GuardedMethod {
   private final Election election;
   private final boolean isDeclaredExclusive;
   private final @Nullable Duration wait;
+  private final @Nullable MethodKey key;
   private final Locks locks;
   private final Around around;
 
@@ -74,6 +75,7 @@ public final class GuardedMethod {
     this.name = declared.election();
     this.isDeclaredExclusive = declared.isExclusive();
     this.wait = declared.waitAtMost();
+    this.key = declared.key();
     this.election = election;
     this.locks = locks;
     this.around = around;
@@ -84,10 +86,17 @@ public final class GuardedMethod {
    * until the {@link CompletionStage} that it returns has ended.
    *
    * @return the method's result; on a follower null, or a future that is completed or has failed
+   * @throws IllegalArgumentException if the arguments have no usable key
    * @throws NotLeaderException on a follower, if the method is not skipped and returns no stage
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The method's caller gets the future.
-  public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
+  public @Nullable Object call(@Nullable Object[] arguments, Callable<@Nullable Object> body)
+      throws Exception {
+    if (key != null) {
+      warnOfResult(lateResult, true);
+      return locks.<@Nullable Object, Exception>callWithKey(
+          nameOf(key, arguments), description, wait, call -> underLock(call, body));
+    }
     NameLock lock = lock();
     if (lock == null) {
       if (!returnsStage && !isExclusive()) {
@@ -99,7 +108,21 @@ public final class GuardedMethod {
     if (returnsStage && !asked.staysOnThread()) {
       return asked.later().thenCompose(call -> asStage(call, body)).copy();
     }
-    Object result = call(asked.await(), body);
+    return underLock(asked.await(), body);
+  }
+
+  private String nameOf(MethodKey marked, @Nullable Object[] arguments) {
+    try {
+      return marked.nameOf(name, arguments);
+    } catch (IllegalArgumentException unusable) {
+      throw new IllegalArgumentException(
+          description + " does not run: " + unusable.getMessage(), unusable);
+    }
+  }
+
+  private @Nullable Object underLock(GuardedCall call, Callable<@Nullable Object> body)
+      throws Exception {
+    Object result = call(call, body);
     if (hidesResult) {
       LeaderOnlyRules.latePartOf(result)
           .ifPresent(type -> warnOfResult(type.getSimpleName(), true));

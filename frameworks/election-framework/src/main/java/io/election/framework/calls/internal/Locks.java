@@ -2,8 +2,10 @@ package io.election.framework.calls.internal;
 
 import io.election.api.DurationFormat;
 import io.election.api.Election;
+import io.election.api.Leader;
 import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException.Reason;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.LeaseControl;
 import io.election.api.internal.OpenLock;
 import io.election.member.keys.CampaignChoice;
@@ -40,6 +42,11 @@ public final class Locks {
     /** Returns whether another leader of this fake name stands for the holder of a lock. */
     default boolean isFakeLock(String name) {
       return false;
+    }
+
+    /** Returns the replica to which the test has given a key. */
+    default Optional<Leader> holderOf(String key) {
+      return Optional.empty();
     }
 
     /** Returns the locks that grant a name while the test leaves it free. */
@@ -155,6 +162,23 @@ public final class Locks {
         call -> DirectCall.runTask(call, task));
   }
 
+  /** Decides the call of a method that has a key, and passes it to the work. */
+  <T extends @Nullable Object, X extends Exception> T callWithKey(
+      String name, String description, @Nullable Duration wait, Work<T, X> work) throws X {
+    if (!fakes.steers(KeyedNames.lockOf(name))) {
+      return open(name, description, wait, () -> {}, work);
+    }
+    Locks engine = fakes.engineOf(name).orElse(null);
+    return engine != null
+        ? engine.open(name, description, wait, () -> {}, work)
+        : work.runIn(busyInTest(name, description, fakes.holderOf(name).orElse(null)));
+  }
+
+  private static GuardedCall busyInTest(String name, String description, @Nullable Leader holder) {
+    return GuardedCall.busy(
+        description, "the test has given " + name + " to another replica", holder);
+  }
+
   /** Opens a name for one call, and waits for it. */
   private <T extends @Nullable Object, X extends Exception> T open(
       String name, String description, @Nullable Duration wait, Runnable admit, Work<T, X> work)
@@ -188,8 +212,7 @@ public final class Locks {
   /** Refuses a call whose exclusive name has no lock. A leadership is no substitute for that. */
   GuardedCall refuse(String name, Election election, String description) {
     if (fakes.isFakeLock(name)) {
-      String holder = "the test has given " + name + " to another replica";
-      return GuardedCall.busy(description, holder, election.leader().orElse(null));
+      return busyInTest(name, description, election.leader().orElse(null));
     } else if (absence().isEmpty()
         && awaitedStart(name).isEmpty()
         && LeaderCalls.of(election) != null) {

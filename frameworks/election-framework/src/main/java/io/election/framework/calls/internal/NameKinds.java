@@ -3,6 +3,7 @@ package io.election.framework.calls.internal;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
+import io.election.member.keys.StartRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,17 @@ public final class NameKinds {
   private final Map<String, String> leaderOnly = new ConcurrentHashMap<>();
   private final Map<String, String> lasting = new ConcurrentHashMap<>();
 
+  /** The first guarded method of each name. */
+  private final Map<String, FirstMethod> methods = new ConcurrentHashMap<>();
+
+  private record FirstMethod(String place, int parts) {
+    String describe() {
+      return parts == 0
+          ? "no key"
+          : parts == 1 ? "a key of one part" : "a key of " + parts + " parts";
+    }
+  }
+
   private volatile String application = "";
   private volatile boolean isOnDemand;
 
@@ -54,8 +66,29 @@ public final class NameKinds {
     application = defaultName;
   }
 
-  /** Notes the name of a guarded method. */
+  /**
+   * Notes the name of a guarded method.
+   *
+   * @throws StartRefusedException if another method has that name with another kind of key
+   */
   public void add(GuardDeclaration method) {
+    MethodKey key = method.key();
+    FirstMethod own = new FirstMethod(method.description(), key == null ? 0 : key.parts());
+    FirstMethod first = methods.computeIfAbsent(method.election(), name -> own);
+    if (first.parts() != own.parts()) {
+      throw new StartRefusedException(
+          "%s",
+          method.refusal(
+              "it uses the lock "
+                  + method.election()
+                  + " with "
+                  + own.describe()
+                  + ", and "
+                  + first.place()
+                  + " with "
+                  + first.describe()
+                  + ", so they would not exclude each other; give both the same @LockKey, or let the one call the other for each key"));
+    }
     addGuarded(method.election(), method.isExclusive(), method.description());
   }
 
@@ -133,6 +166,12 @@ public final class NameKinds {
   /** Returns whether an annotation may stand for a lock. */
   public boolean hasLocks() {
     return isOnDemand || kinds.containsValue(Kind.EXCLUSIVE);
+  }
+
+  /** Returns whether the methods of a name have one lock for each key. */
+  public boolean hasKeys(String name) {
+    FirstMethod first = methods.get(name);
+    return first != null && first.parts() > 0;
   }
 
   /** Returns whether a guarded method has this name. */

@@ -2,6 +2,8 @@ package io.election.framework.internal.fakes;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.Leader;
+import io.election.api.internal.KeyedNames;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
 import io.election.framework.calls.internal.Locks;
@@ -9,6 +11,7 @@ import io.election.framework.calls.internal.NameKinds;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,8 @@ public final class FakeNames implements Locks.Fakes {
   private final Map<String, SteeredLock> names = new ConcurrentHashMap<>();
   private final Map<String, Election> locks = new ConcurrentHashMap<>();
   private volatile Predicate<String> isLock = name -> false;
+
+  private volatile Function<String, Optional<Leader>> holderOfKey = key -> Optional.empty();
 
   /** With a fake scheduler, each name on demand is a lock from the start. */
   private volatile TestKit.@Nullable Scheduler scheduler;
@@ -50,6 +55,12 @@ public final class FakeNames implements Locks.Fakes {
   /** Returns the election for the guarded methods and jobs of a fake's name. */
   public Election steered(TestKit.Locks fakes, String name, Election fake) {
     isLock = each -> scheduler != null || fakes.isLock(each) || kinds.isExclusive(each);
+    // Asking for each key would make a fake election of it.
+    holderOfKey =
+        key ->
+            fakes.isLock(key) && fakes instanceof Elections all
+                ? all.election(key).leader()
+                : Optional.empty();
     SteeredLock steered =
         new SteeredLock(
             fake, () -> isLock.test(name) && isFree(name, fake) ? lock(name) : Optional.empty());
@@ -79,7 +90,16 @@ public final class FakeNames implements Locks.Fakes {
     return granting(name).map(Engine::locks);
   }
 
+  @Override
+  public Optional<Leader> holderOf(String key) {
+    return holderOfKey.apply(key);
+  }
+
   private Optional<Engine> granting(String name) {
+    if (KeyedNames.isKey(name)) {
+      boolean isFree = steers(KeyedNames.lockOf(name)) && holderOf(name).isEmpty();
+      return isFree ? Optional.of(engine.get()) : Optional.empty();
+    }
     return Optional.ofNullable(names.get(name))
         .flatMap(steered -> steered.lock().get())
         .map(lock -> engine.get());

@@ -76,7 +76,8 @@ final class LeaderOnlyUses {
       boolean isExclusive = LeaderOnlyGuard.isExclusive(use);
       if (use.target().kind() == AnnotationTarget.Kind.METHOD) {
         MethodInfo method = use.target().asMethod();
-        if (!intercepted.contains(method)) {
+        // A bridge has the annotations of the method that it calls, and that one is checked.
+        if (!intercepted.contains(method) && !method.isBridge()) {
           whyNotIntercepted(method)
               .map(why -> refusal(place(method), isExclusive, why))
               .ifPresent(problems::add);

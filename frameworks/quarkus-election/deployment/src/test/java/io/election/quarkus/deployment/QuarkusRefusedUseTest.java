@@ -3,6 +3,7 @@ package io.election.quarkus.deployment;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.election.api.Exclusive;
+import io.election.layers.RefusedKey;
 import io.election.layers.RefusedLock;
 import io.election.layers.RefusedUse;
 import io.election.layers.calls.NeighbourTable;
@@ -26,11 +27,14 @@ class QuarkusRefusedUseTest {
               classes -> {
                 Stream.of(RefusedUse.values()).forEach(use -> classes.addClass(use.bean()));
                 classes.addClass(RefusedLock.class);
+                RefusedKey.beans(RefusedKey.of(false)).forEach(classes::addClass);
+                classes.addClass(RefusedKey.Marked.class);
               })
           .assertException(
               refusal -> {
                 Stream.of(RefusedUse.values()).forEach(use -> use.check(text(refusal)));
                 RefusedLock.check(text(refusal));
+                RefusedKey.check(RefusedKey.of(false), text(refusal));
                 neighbours().assertRefusals(beans -> text(refusal));
               });
 

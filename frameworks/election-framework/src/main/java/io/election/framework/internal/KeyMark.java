@@ -1,0 +1,107 @@
+package io.election.framework.internal;
+
+import io.election.api.LockKey;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One {@link LockKey} in a bean class or in one of its supertypes.
+ *
+ * @param method the method on which it is written
+ * @param index that of its parameter
+ */
+public record KeyMark(Class<?> bean, Method method, int index, List<String> properties) {
+
+  /** Returns all marks of a bean class, also those of methods that it overrides. */
+  public static List<KeyMark> allOf(Class<?> bean) {
+    List<KeyMark> marks = new ArrayList<>();
+    for (Method method :
+        GuardAnnotation.supertypes(bean).distinct().flatMap(KeyMark::methods).toList()) {
+      Parameter[] parameters = method.getParameters();
+      for (int index = 0; index < parameters.length; index++) {
+        LockKey mark = parameters[index].getAnnotation(LockKey.class);
+        if (mark != null) {
+          marks.add(new KeyMark(bean, method, index, List.of(mark.value())));
+        }
+      }
+    }
+    return marks;
+  }
+
+  /** Returns the marks of one method of a bean class, with those that it inherits. */
+  public static List<KeyMark> of(Class<?> bean, Method method) {
+    return allOf(bean).stream().filter(mark -> mark.appliesTo(method)).toList();
+  }
+
+  private static Stream<Method> methods(Class<?> type) {
+    try {
+      return type.getName().startsWith("java.")
+          ? Stream.empty()
+          : Stream.of(type.getDeclaredMethods())
+              .filter(method -> method.getParameterCount() > 0 && !method.isSynthetic());
+    } catch (NoClassDefFoundError optionalDependency) {
+      return Stream.empty();
+    }
+  }
+
+  /** Returns whether a method of the bean is the marked one, or overrides it. */
+  public boolean appliesTo(Method other) {
+    if ((method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
+      return other.equals(method);
+    }
+    return other.getName().equals(method.getName())
+        && (Arrays.equals(other.getParameterTypes(), method.getParameterTypes())
+            || parameterTypes(other).equals(parameterTypes(method)));
+  }
+
+  /** Returns the type that the marked parameter has in the bean. */
+  public Class<?> type() {
+    return parameterTypes(method).get(index);
+  }
+
+  private List<Class<?>> parameterTypes(Method of) {
+    List<Class<?>> types = new ArrayList<>();
+    for (Parameter parameter : of.getParameters()) {
+      types.add(resolve(parameter.getParameterizedType(), parameter.getType(), bean));
+    }
+    return types;
+  }
+
+  /** Returns the class that a type variable stands for in a subclass, or else the erasure. */
+  public static Class<?> resolve(Type type, Class<?> erasure, Class<?> subclass) {
+    if (type instanceof ParameterizedType generic) {
+      return (Class<?>) generic.getRawType();
+    } else if (!(type instanceof TypeVariable<?> variable)) {
+      return type instanceof Class<?> plain ? plain : erasure;
+    } else {
+      return GuardAnnotation.supertypes(subclass)
+          .flatMap(
+              each ->
+                  Stream.concat(
+                      Stream.ofNullable(each.getGenericSuperclass()),
+                      Stream.of(each.getGenericInterfaces())))
+          .flatMap(parent -> argumentFor(variable, parent))
+          .findFirst()
+          .<Class<?>>map(argument -> resolve(argument, erasure, subclass))
+          .orElseGet(() -> resolve(variable.getBounds()[0], erasure, subclass));
+    }
+  }
+
+  private static Stream<Type> argumentFor(TypeVariable<?> variable, Type parent) {
+    if (parent instanceof ParameterizedType generic
+        && generic.getRawType().equals(variable.getGenericDeclaration())) {
+      int position =
+          List.of(variable.getGenericDeclaration().getTypeParameters()).indexOf(variable);
+      return Stream.of(generic.getActualTypeArguments()[position]);
+    }
+    return Stream.empty();
+  }
+}
