@@ -651,7 +651,6 @@ paths:
       summary: Opens a WebSocket for the keep-alives of a session.
       description: >-
         The client sends a KeepAlive without ops as one text frame of at most 1 KiB, and reads a KeptAlive before it sends the next.
-        Each answer also has the text `members`, which changes whenever the list of members does.
         The node closes the stream after a minute, at any other frame, and when it refuses a keep-alive.
         The client then sends that keep-alive as a request. A handshake that offers extensions is refused.
       parameters:
@@ -1418,6 +1417,7 @@ components:
               token: {$ref: "#/components/schemas/Token"}
               wish: {type: integer, format: int64, minimum: 1, description: "With GRANTED."}
               ticket: {type: string, description: "With GRANTED."}
+        members: {type: string, description: "Changes whenever the list of members does. Before 1.1, only answers on a stream have it."}
     NamedRefusal:
       type: object
       required: [status, title, detail]

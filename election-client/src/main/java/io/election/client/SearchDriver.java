@@ -84,11 +84,14 @@ final class SearchDriver {
    *
    * @param isOfLeader false for a refusal that any node would give
    * @param membersVersion changes whenever the list of members does; empty if it is not known
+   * @param isOnStream only then a known version spares the regular read of the list. Requests may
+   *     pass a balancer, where a node with an older list may have answered the last read
    */
-  record Done<T>(T value, boolean isOfLeader, String membersVersion) implements Outcome<T> {
+  record Done<T>(T value, boolean isOfLeader, String membersVersion, boolean isOnStream)
+      implements Outcome<T> {
 
     Done(T value, boolean isOfLeader) {
-      this(value, isOfLeader, "");
+      this(value, isOfLeader, "", false);
     }
   }
 
@@ -299,7 +302,11 @@ final class SearchDriver {
         }
       }
       String version = outcome instanceof Done<T> done ? done.membersVersion() : "";
-      URI source = finder.takeListSource(version);
+      finder.noteVersion(version);
+      URI source =
+          outcome instanceof Done<T> done && done.isOnStream()
+              ? finder.takeListSource(version)
+              : finder.takeListSource();
       if (source != null && readsLists) {
         start(source, () -> readMembers(source, version));
       }

@@ -51,7 +51,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
               url, () -> driver.standInFor(url, access), access, keepAlive, waitEndNanos, patience);
       if (answer != null) {
         driver.names().heard(url, answer.response());
-        return new Done<>(answer::response, true, answer.membersVersion());
+        return new Done<>(answer::response, true, answer.membersVersion(), true);
       }
       waitNanos = KeepAliveStream.nanosUntil(waitEndNanos);
     }
@@ -80,6 +80,8 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
       driver.names().heard(url, response);
       if (request instanceof KeepAlive keepAlive) {
         stream.requestAnswered(url, keepAlive);
+        return new Done<>(
+            () -> response, true, NodeJson.object(answer.body()).get("members").text(), false);
       }
       return outcome(response, null);
     }

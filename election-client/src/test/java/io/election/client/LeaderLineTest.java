@@ -20,6 +20,7 @@ import io.election.api.named.Wish;
 import io.election.client.internal.elections.ForbiddenNameException;
 import io.election.client.internal.http.SessionJson;
 import io.election.client.named.ClientSession;
+import io.election.fixtures.Awaiting;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
@@ -269,6 +270,36 @@ class LeaderLineTest {
       assertThat(refused.reason()).isEqualTo(Reason.NOT_LEADING);
     }
     assertThat(second.orders()).isNotEmpty();
+  }
+
+  /** The list is due again only after two ttls, which is longer than the test may take. */
+  @Test
+  void changeOfMembersIsLearnedFromAPlainKeepAlive() throws Exception {
+    String status =
+        ScriptedNodes.leading(1, 7).replace("127.0.0.1:1\"", first.authority() + '"');
+    String keptAlive = "{\"op\":0,\"event\":1,\"members\":\"7.1\"}";
+    KeepAlive keepAlive = new KeepAlive(ID, 1, 1, List.of(), 0, 0);
+    first.says(status).answers(SESSION + "/keep-alive", 200, keptAlive);
+    LeaderLine line = line(first.url());
+    line.ask(keepAlive);
+    Awaiting.await("the first list is read", () -> listsReadAt(first) == 1);
+    line.ask(keepAlive);
+
+    String changed = status.replace("127.0.0.1:2\"", second.authority() + '"');
+    first.says(changed).answers(SESSION + "/keep-alive", 200, keptAlive.replace("7.1", "7.2"));
+    second.says(changed).answers(SESSION + "/attach", 200, ATTACHED);
+    line.ask(keepAlive);
+
+    Awaiting.await("the changed list is read", () -> listsReadAt(first) == 2);
+    first.answers(SESSION + "/attach", 503, "{\"reason\":\"NOT_LEADING\"}");
+    while (line.ask(ATTACH) instanceof Refused refused) {
+      assertThat(refused.reason()).isEqualTo(Reason.NOT_LEADING);
+    }
+    assertThat(second.orders()).isNotEmpty();
+  }
+
+  private static long listsReadAt(ScriptedNode node) {
+    return node.heard().stream().filter(request -> request.method().equals("GET")).count();
   }
 
   @Test

@@ -110,7 +110,12 @@ public class SessionResource {
         .orElseGet(
             () ->
                 inquiry.answer(
-                    applicant.principal(), keepAlive, KeptAlive.class, AnswerWriter::keptAlive));
+                    applicant.principal(),
+                    keepAlive,
+                    KeptAlive.class,
+                    keptAlive ->
+                        AnswerWriter.keptAlive(keptAlive)
+                            .put("members", inquiry.membersVersion())));
   }
 
   /** Opens a WebSocket for the session's keep-alives, which costs the node less than requests. */

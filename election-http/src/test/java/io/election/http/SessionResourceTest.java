@@ -206,7 +206,8 @@ class SessionResourceTest {
                     + "{\"event\":\"GRANTED\",\"name\":\"a\",\"token\":\"30064771075\","
                     + "\"wish\":4,\"ticket\":\"5ea1\"},"
                     + "{\"event\":\"KEPT\",\"name\":\"b\",\"token\":\"5\"},"
-                    + "{\"event\":\"LOST\",\"name\":\"c\",\"token\":\"6\"}]}"));
+                    + "{\"event\":\"LOST\",\"name\":\"c\",\"token\":\"6\"}],"
+                    + "\"members\":\"0.0\"}"));
 
     assertThat(node.requests())
         .containsExactly(

@@ -156,9 +156,18 @@ public final class LeaderFinder {
    *     changes; empty if it has not
    */
   public @Nullable URI takeListSource(String version) {
+    noteVersion(version);
     URI source = takeListSource();
+    return !version.isEmpty() && version.equals(learnedVersion) ? null : source;
+  }
+
+  /**
+   * K9: makes the leader the source of the list if this version shows a change. Unlike {@link
+   * #takeListSource(String)}, it spares no regular read.
+   */
+  public void noteVersion(String version) {
     if (version.isEmpty()) {
-      return source;
+      return;
     }
     // Each new leader raises the term, and changes no member with that.
     String changes = version.substring(version.indexOf('.') + 1);
@@ -166,11 +175,10 @@ public final class LeaderFinder {
       toldChanges = changes;
     } else if (!changes.equals(toldChanges) && leader != null && !isSlow(leader)) {
       toldChanges = changes;
-      source = leader.url;
+      listSource = leader.url;
       // This read may fail. If it succeeds, the version is known by then.
       listDueNanos = Math.min(listDueNanos, ledAtNanos + patienceNanos);
     }
-    return version.equals(learnedVersion) ? null : source;
   }
 
   /** The list that was just learned is at least as new as this version. */
