@@ -192,9 +192,9 @@
     <Class name="io.election.api.log.LogQueue"/>
     <Bug pattern="MS_EXPOSE_REP,SING_SINGLETON_HAS_NONPRIVATE_CONSTRUCTOR"/>
   </Match>
-  <!-- It prints an uncaught exception to standard error, as the JVM does. -->
+  <!-- They print an uncaught exception to standard error, as the JVM does. -->
   <Match>
-    <Class name="io.election.node.OutOfMemoryExit"/>
+    <Class name="~io\.election\.(node\.OutOfMemoryExit|cli\.run\.LinkageExit)"/>
     <Bug pattern="INFORMATION_EXPOSURE_THROUGH_AN_ERROR_MESSAGE"/>
   </Match>
   <!-- TLS goes on top if the URL asks for it, and RFC 6455 prescribes SHA-1 for the handshake. -->

@@ -13,7 +13,10 @@ public final class Main {
   /** Quarkus makes this class a bean, and dev mode complains about a private constructor. */
   Main() {}
 
-  /** Exit codes of a node: 0 stopped, 1 could not start, 2 wrong usage, 3 out of memory. */
+  /**
+   * Exit codes of a node: 0 stopped, 1 could not start or lost its jar, 2 wrong usage, 3 out of
+   * memory.
+   */
   public static void main(String... arguments) {
     // Logs and answers have the same digits everywhere.
     Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
@@ -62,6 +65,7 @@ public final class Main {
     }
     Runnable stopped = QueuedOutput.install();
     OutOfMemoryExit.install();
+    OverwrittenJarExit.install();
     return stopped;
   }
 

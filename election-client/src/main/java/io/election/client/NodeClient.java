@@ -219,6 +219,9 @@ public final class NodeClient {
         if (failed.getCause() instanceof NodeException failure) {
           throw failure;
         }
+        if (failed.getCause() instanceof LinkageError unloadable) {
+          throw unloadable;
+        }
         throw new IllegalStateException(failed);
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();

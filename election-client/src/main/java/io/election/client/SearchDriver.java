@@ -136,6 +136,7 @@ final class SearchDriver {
    *
    * @param waitNanos how long the request allows the leader to hold its answer back
    * @param discard frees an answer that comes when the search has ended
+   * @throws LinkageError if an attempt cannot load a class (rule S6)
    */
   <T> SearchResult<T> run(long waitNanos, Call<T> call, Consumer<T> discard)
       throws InterruptedException {
@@ -156,6 +157,7 @@ final class SearchDriver {
     private final Set<URI> unheard = new HashSet<>();
 
     private @Nullable T answer;
+    private @Nullable LinkageError unloadable;
     private int refusalsOfLeader;
     private boolean hasEnded;
 
@@ -167,7 +169,7 @@ final class SearchDriver {
 
     private SearchResult<T> await() throws InterruptedException {
       try {
-        while (answer == null && refusalsOfLeader < MOST_REFUSALS) {
+        while (answer == null && unloadable == null && refusalsOfLeader < MOST_REFUSALS) {
           long now = System.nanoTime();
           Attempt attempt = search.next(now);
           if (attempt != null) {
@@ -180,6 +182,9 @@ final class SearchDriver {
         }
       } finally {
         hasEnded = true;
+      }
+      if (unloadable != null) {
+        throw unloadable;
       }
       unheard.stream()
           .filter(hosts::awaitsDns)
@@ -208,8 +213,28 @@ final class SearchDriver {
       boolean isChecked = readsLists && finder.mayBeStranger(url);
       boolean isLeader = finder.isLeaderAt(url);
       URI lister = isChecked && access.withholdsLoginAt(url) ? givenFollower() : null;
-      if (!start(url, () -> end(attempt, noted(url, send(attempt, isLeader, isChecked, lister))))) {
+      Runnable sending =
+          () -> {
+            try {
+              end(attempt, noted(url, send(attempt, isLeader, isChecked, lister)));
+            } catch (LinkageError failure) {
+              abort(attempt, failure);
+            }
+          };
+      if (!start(url, sending)) {
         end(attempt, silence);
+      }
+    }
+
+    /** S6: a copy would otherwise renew the session, and hide the failure. */
+    private void abort(Attempt attempt, LinkageError failure) {
+      synchronized (finder) {
+        if (hasEnded) {
+          throw failure;
+        }
+        search.end(attempt);
+        unloadable = failure;
+        finder.notifyAll();
       }
     }
 

@@ -88,6 +88,9 @@ public record Survey(List<NodeReply> replies) {
       ConnectionFault fault = awaitsDns ? ConnectionFault.SLOW_DNS : ConnectionFault.SILENCE;
       return new Unanswered(new NodeException(url, fault, fault.words()));
     } catch (ExecutionException exception) {
+      if (exception.getCause() instanceof LinkageError unloadable) {
+        throw unloadable;
+      }
       return new Unanswered(
           new NodeException(url, Problem.NO_ANSWER, String.valueOf(exception.getCause())));
     }

@@ -3,6 +3,7 @@ package io.election.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
@@ -275,8 +276,7 @@ class LeaderLineTest {
   /** The list is due again only after two ttls, which is longer than the test may take. */
   @Test
   void changeOfMembersIsLearnedFromAPlainKeepAlive() throws Exception {
-    String status =
-        ScriptedNodes.leading(1, 7).replace("127.0.0.1:1\"", first.authority() + '"');
+    String status = ScriptedNodes.leading(1, 7).replace("127.0.0.1:1\"", first.authority() + '"');
     String keptAlive = "{\"op\":0,\"event\":1,\"members\":\"7.1\"}";
     KeepAlive keepAlive = new KeepAlive(ID, 1, 1, List.of(), 0, 0);
     first.says(status).answers(SESSION + "/keep-alive", 200, keptAlive);
@@ -300,6 +300,22 @@ class LeaderLineTest {
 
   private static long listsReadAt(ScriptedNode node) {
     return node.heard().stream().filter(request -> request.method().equals("GET")).count();
+  }
+
+  @Test
+  void attemptThatCannotLoadAClassEndsTheSearch() {
+    LinkageError missing = new NoClassDefFoundError("thrown by a test");
+    List<URI> urls = List.of(URI.create(first.url()), URI.create(second.url()));
+    SearchDriver driver = new SearchDriver(urls, Duration.ofSeconds(20), null);
+    SearchDriver.Call<String> call =
+        attempt -> {
+          if (attempt.url().equals(urls.get(0))) {
+            throw missing;
+          }
+          return new SearchDriver.Done<>("renewed by a copy", true);
+        };
+
+    assertThatThrownBy(() -> driver.run(0, call, late -> {})).isSameAs(missing);
   }
 
   @Test

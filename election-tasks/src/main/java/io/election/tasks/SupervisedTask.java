@@ -87,7 +87,7 @@ final class SupervisedTask {
       startedAtNanos = nowNanos;
       reportAtNanos = NEVER;
       hasReturned = false;
-      TaskRun next = starter.start(task, term);
+      TaskRun next = start(term, nowNanos);
       run = next;
       if (wasInterrupted && term == lastTerm && term != reportedTerm) {
         reportedTerm = term;
@@ -97,6 +97,16 @@ final class SupervisedTask {
     }
     missing = wanted && againAtNanos != NEVER;
     return wanted ? againAtNanos : NEVER;
+  }
+
+  private TaskRun start(long term, long nowNanos) {
+    try {
+      return starter.start(task, term);
+    } catch (LinkageError unloadable) {
+      lastTerm = term;
+      failed(true, nowNanos);
+      throw unloadable;
+    }
   }
 
   private long superviseRun(TaskRun present, long term, boolean wanted, long nowNanos) {
@@ -124,18 +134,23 @@ final class SupervisedTask {
     if (wasInterrupted) {
       againAtNanos = nowNanos;
     } else if (last.hasFailed()) {
-      if (nowNanos - startedAtNanos >= LONGEST_PAUSE.toNanos()) {
-        pauseNanos = FIRST_PAUSE.toNanos();
-      }
-      againAtNanos = nowNanos + pauseNanos;
-      pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE.toNanos());
-      if (onFailure == OnFailure.RESIGN) {
-        pausesInEveryTerm = true;
-        resign.run();
-      }
+      // S6: the JVM does not try again to load a class, so only another process can do the work.
+      failed(onFailure == OnFailure.RESIGN || last.couldNotLoadClass(), nowNanos);
     } else {
       againAtNanos = NEVER;
       hasReturned = true;
+    }
+  }
+
+  private void failed(boolean resigns, long nowNanos) {
+    if (nowNanos - startedAtNanos >= LONGEST_PAUSE.toNanos()) {
+      pauseNanos = FIRST_PAUSE.toNanos();
+    }
+    againAtNanos = nowNanos + pauseNanos;
+    pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE.toNanos());
+    if (resigns) {
+      pausesInEveryTerm = true;
+      resign.run();
     }
   }
 

@@ -22,7 +22,7 @@ final class TaskRun {
 
   // Guarded by this: no interrupt may reach a thread whose task has ended.
   private boolean interrupted;
-  private boolean failed;
+  private @Nullable Throwable failure;
   private boolean ended;
 
   /** Starts a run of a task in the leadership of a term. */
@@ -101,7 +101,7 @@ final class TaskRun {
 
   private void fail(Throwable failure) {
     synchronized (this) {
-      failed = true;
+      this.failure = failure;
     }
     failures.add(
         String.format(
@@ -160,7 +160,11 @@ final class TaskRun {
   }
 
   synchronized boolean hasFailed() {
-    return failed;
+    return failure != null;
+  }
+
+  synchronized boolean couldNotLoadClass() {
+    return failure instanceof LinkageError;
   }
 
   /** Whether it was asked to end before it had. */

@@ -2,6 +2,7 @@ package io.election.tasks;
 
 import static io.election.tasks.ShownNode.LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Registration;
@@ -315,6 +316,40 @@ class LeaderTasksTest {
     // Nobody took it.
     renewAfter(SupervisedTask.FIRST_PAUSE);
     assertThat(task.awaitRun().leadership.term()).isEqualTo(3);
+  }
+
+  @Test
+  void leaderResignsWhoseTaskCannotLoadAClass() {
+    node.leads(3);
+    tasks.add(
+        leadership -> {
+          throw new NoClassDefFoundError("mine");
+        },
+        OnFailure.RETRY);
+    tasks.look();
+
+    awaitEndOfRun();
+
+    assertThat(resignations).hasValue(1);
+  }
+
+  @Test
+  void leaderResignsThatCannotLoadTheClassesToStartATask() {
+    SupervisedTask unstartable =
+        new SupervisedTask(
+            task,
+            OnFailure.RETRY,
+            (never, term) -> {
+              throw new NoClassDefFoundError("ours");
+            },
+            resignations::incrementAndGet);
+    long pauseNanos = SupervisedTask.FIRST_PAUSE.toNanos();
+
+    assertThatThrownBy(() -> unstartable.supervise(3, true, 0)).hasMessage("ours");
+
+    assertThat(resignations).hasValue(1);
+    assertThat(unstartable.supervise(4, true, pauseNanos - 1)).isEqualTo(pauseNanos);
+    assertThat(unstartable.isMissing()).isTrue();
   }
 
   @Test

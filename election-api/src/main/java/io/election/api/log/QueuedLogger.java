@@ -1,5 +1,6 @@
 package io.election.api.log;
 
+import io.election.api.thread.internal.LoggedFailures;
 import java.text.MessageFormat;
 import java.time.Instant;
 import java.util.Locale;
@@ -50,6 +51,7 @@ public final class QueuedLogger implements System.Logger {
       @Nullable ResourceBundle bundle,
       @Nullable String message,
       @Nullable Throwable thrown) {
+    LoggedFailures.note(thrown);
     if (isLoggable(level)) {
       Instant time = Instant.now();
       String text = String.valueOf(message);

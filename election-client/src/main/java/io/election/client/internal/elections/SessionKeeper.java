@@ -202,9 +202,20 @@ public final class SessionKeeper extends LeaseKeeper {
       return () -> answered(sent, response);
     } catch (ForbiddenNameException forbidden) {
       return () -> forbidden(sent, forbidden);
+    } catch (LinkageError unloadable) {
+      return () -> cannotLoad(sent, unloadable);
     } catch (IOException | RuntimeException | Error failure) {
       return () -> failed(sent, failure);
     }
+  }
+
+  /** S6: the keeper logs the error, and its repair lets the leases end. */
+  private void cannotLoad(Sent sent, LinkageError failure) {
+    synchronized (session) {
+      session.failed(sent, clock.getAsLong());
+    }
+    trouble = "a class cannot be loaded (" + failure + "); restart this process with intact jars";
+    throw failure;
   }
 
   private void forbidden(Sent sent, ForbiddenNameException forbidden) {

@@ -1,6 +1,7 @@
 package io.election.client.internal.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.InstanceOfAssertFactories.COLLECTION;
 
 import io.election.api.ElectionEvent;
@@ -22,6 +23,7 @@ import io.election.engine.loop.Container;
 import io.election.fixtures.nodes.ScriptedLeader;
 import io.election.tasks.ApplicationThreads;
 import io.election.tasks.Draining;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -50,6 +52,9 @@ class SessionKeeperTest {
   /** Requests that are on their way. */
   private final Deque<Runnable> network = new ArrayDeque<>();
 
+  /** The next requests end with these. */
+  private final Deque<Error> errors = new ArrayDeque<>();
+
   private final SessionKeeper keeper =
       new SessionKeeper(
           new ClientSession(UUID.randomUUID(), client, LEASE.toMillis()),
@@ -57,7 +62,21 @@ class SessionKeeperTest {
           LEASE.toNanos(),
           Draining.DEFAULT_TIMEOUT,
           clock::get,
-          new ScriptedLine(leader),
+          new SessionKeeper.Line() {
+            @Override
+            public NamedResponse ask(NamedRequest request)
+                throws IOException, ForbiddenNameException {
+              if (!errors.isEmpty()) {
+                throw errors.remove();
+              }
+              return new ScriptedLine(leader).ask(request);
+            }
+
+            @Override
+            public Optional<Leader> leaderOf(String name) {
+              return leader.leaderOf(name);
+            }
+          },
           network::add);
   private final ApplicationThreads threads =
       new ApplicationThreads("test", "client me", clock::get, Duration.ofDays(1), Container.NONE);
@@ -106,6 +125,40 @@ class SessionKeeperTest {
     pass(Duration.ofSeconds(5));
     exchange();
     assertThat(keeper.trouble()).isEmpty();
+  }
+
+  @Test
+  void requestThatCannotLoadAClassLetsTheLeaseEnd() {
+    lead();
+    LinkageError missing = new NoClassDefFoundError("thrown by a test");
+    errors.add(missing);
+
+    Throwable logged = catchThrowable(this::exchange);
+    Optional<String> trouble = keeper.trouble();
+    exchangeForALease();
+
+    assertThat(billing.isLeader()).isFalse();
+    assertThat(logged).isSameAs(missing);
+    assertThat(trouble).get().asString().contains("thrown by a test", "restart");
+    lead();
+  }
+
+  @Test
+  void requestThatEndsWithAnotherErrorIsRepeated() {
+    lead();
+    errors.add(new OutOfMemoryError("thrown by a test"));
+
+    exchangeForALease();
+
+    assertThat(errors).isEmpty();
+    assertThat(billing.isLeader()).isTrue();
+  }
+
+  private void exchangeForALease() {
+    for (int tenth = 0; tenth <= 10; tenth++) {
+      pass(LEASE.dividedBy(10));
+      exchange();
+    }
   }
 
   /** {@code election run} shows only what the listener hears. */

@@ -17,7 +17,8 @@ record Job(
     WorkProgram program,
     List<Predicate<Map<String, String>>> healthChecks,
     Duration holdAtLeast,
-    boolean ignoresFailures) {
+    boolean ignoresFailures,
+    LinkageExit linkage) {
 
   /**
    * Runs the program to its end, and holds the leadership for as long as is asked.
@@ -35,12 +36,17 @@ record Job(
       throws InterruptedException {
     List<BooleanSupplier> checks =
         healthChecks.stream().<BooleanSupplier>map(check -> () -> check.test(variables)).toList();
-    int exitCode;
-    try (WorkHealth health = new WorkHealth(checks, leadership, notices)) {
-      health.start();
-      exitCode = supervision.work(variables);
+    linkage.workBegins(supervision);
+    try {
+      int exitCode;
+      try (WorkHealth health = new WorkHealth(checks, leadership, notices)) {
+        health.start();
+        exitCode = linkage.programEnded(supervision.work(variables));
+      }
+      supervision.holdAtLeast(holdAtLeast, leads);
+      return exitCode;
+    } finally {
+      linkage.workEnded();
     }
-    supervision.holdAtLeast(holdAtLeast, leads);
-    return exitCode;
   }
 }

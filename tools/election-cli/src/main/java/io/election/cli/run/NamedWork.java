@@ -82,6 +82,9 @@ final class NamedWork {
       while (true) {
         Term term = terms.poll(BETWEEN_LOOKS.toNanos(), TimeUnit.NANOSECONDS);
         CommandFailure failure = givenUp.get();
+        if (term == null) {
+          job.linkage().throwIfFailed();
+        }
         OptionalInt exitCode = term == null ? OptionalInt.empty() : workIn(term, endWatch);
         if (exitCode.isPresent()) {
           return exitCode.getAsInt();
@@ -172,6 +175,7 @@ final class NamedWork {
      */
     private OptionalInt work(Runnable endWatch) throws InterruptedException {
       try (supervision) {
+        job.linkage().throwIfFailed();
         if (!supervision.awaitCertainty()) {
           notices.say(
               "the lease of "

@@ -170,22 +170,35 @@ public final class RunCommand implements Callable<Integer> {
     }
     LaunchMechanism.choose(System.getProperties(), Runtime.getRuntime().maxMemory());
     List<URI> nodes = addresses.toAsk();
-    Job job = new Job(WorkProgram.of(command), health.checks(), holdAtLeast, ignoresFailures);
+    Notices notices = new Notices(spec.commandLine().getErr());
+    LinkageExit linkage = new LinkageExit(notices);
+    Job job =
+        new Job(WorkProgram.of(command), health.checks(), holdAtLeast, ignoresFailures, linkage);
     job.program().requireInstalled();
     ForwardedSignals.prepare();
     Reaper.reapOrphansIfInit();
     LongSupplier clock = new SuspensionAwareClock();
     WaitLimit limit = new WaitLimit(noWait ? Duration.ZERO : wait, clock);
-    try (Notices notices = new Notices(spec.commandLine().getErr())) {
+    try (notices) {
       notices.takeOverSystemErr();
-      if (election != null) {
-        return underName(election, nodes, job, limit, clock, notices);
+      try {
+        linkage.install();
+        return election == null
+            ? besideNode(nodes.get(0), job, limit, clock, notices)
+            : underName(election, nodes, job, limit, clock, notices);
+      } catch (LinkageError unloadable) {
+        return linkage.fail(unloadable);
+      } finally {
+        linkage.uninstall();
       }
-      URI url = nodes.get(0);
-      Duration wanted = lease == null ? DEFAULT_LEASE : lease;
-      NodeAccess access = login.access(List.of(url));
-      return new LedWork(url, access, job, limit, wanted, maxClockDrift, clock, notices).run();
     }
+  }
+
+  private int besideNode(URI url, Job job, WaitLimit limit, LongSupplier clock, Notices notices)
+      throws InterruptedException {
+    Duration wanted = lease == null ? DEFAULT_LEASE : lease;
+    NodeAccess access = login.access(List.of(url));
+    return new LedWork(url, access, job, limit, wanted, maxClockDrift, clock, notices).run();
   }
 
   private int underName(

@@ -116,6 +116,12 @@ final class Supervision implements AutoCloseable {
     }
   }
 
+  /** Has the program stopped within what is certain of the lease. May be called by any thread. */
+  void stop(String why) {
+    permit.end(clock.getAsLong(), why);
+    lookUp();
+  }
+
   /** Something has happened that the permit knows of. May be called by any thread. */
   void lookUp() {
     events.release();

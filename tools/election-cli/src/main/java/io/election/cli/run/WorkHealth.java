@@ -53,7 +53,17 @@ final class WorkHealth implements AutoCloseable {
   void start() {
     if (!checks.isEmpty()) {
       looks.scheduleWithFixedDelay(
-          this::look, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
+          this::lookAloud, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
+    }
+  }
+
+  /** S6: the executor would hide the error, and end the looks. */
+  private void lookAloud() {
+    try {
+      look();
+    } catch (LinkageError unloadable) {
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, unloadable);
     }
   }
 
