@@ -25,7 +25,7 @@ public interface LeaderCall {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "this thread is in no @LeaderOnly call and in no run of a job"));
+                    "this thread holds no lock, and is in no @LeaderOnly call and in no run of a job"));
   }
 
   /** Returns the innermost call of this thread, if it is in one. */

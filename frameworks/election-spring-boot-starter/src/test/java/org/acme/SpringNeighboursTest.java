@@ -86,7 +86,7 @@ import reactor.core.scheduler.Schedulers;
 class SpringNeighboursTest {
 
   private static final String INSIDE = "do the work inside the method";
-  private static final String BY_KEY = "runExclusively(\"account-\" + id";
+  private static final String BY_KEY = "mark the parameter with @LockKey";
 
   @RegisterExtension final Contexts contexts = new Contexts();
 

@@ -458,7 +458,7 @@ final class TableSetup {
       throw new Unusable(
           "the connection has no current schema for the table "
               + name
-              + "; create the schema, or name one in election.jdbc.schema",
+              + "; create the schema, or name one in election.jdbc.schema, or in JdbcOptions if your code opens the table",
           null);
     }
     return schema;
@@ -508,7 +508,7 @@ final class TableSetup {
               + String.join(", ", others.stream().sorted().limit(5).toList())
               + "; replicas with different tables "
               + (kind.isLeases() ? "lead at the same time" : "repeat work")
-              + ": set election.jdbc.schema");
+              + ": set election.jdbc.schema, or the schema of JdbcOptions if your code opens the table");
     }
     if (!comparesBytes(call, table)) {
       warnings.add(

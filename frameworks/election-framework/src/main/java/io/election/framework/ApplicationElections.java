@@ -226,7 +226,7 @@ public final class ApplicationElections {
               kinds.place(name)
                   + " has one lock for all its calls, because the name '"
                   + name
-                  + "' is taken literally; write ${key} for a configured value, or call Elections.runExclusively(\"account-\" + id, ...) for a lock for each key");
+                  + "' is taken literally; write ${key} for a configured value, or for a lock for each key, give the lock a plain name and mark the parameter with @LockKey");
     } else if (name.matches(".*#\\{.*|\\{.*}")) {
       QueuedLogger.create()
           .log(

@@ -17,7 +17,9 @@ public record IgnoredWaits(ApplicationElections application, Settings settings) 
    */
   public void check(String method, Optional<String> name) {
     name.map(this::problem)
-        .orElse(Optional.of("it is not @Exclusive; add @Exclusive(\"billing\")"))
+        .orElse(
+            Optional.of(
+                "it is not @Exclusive; add @Exclusive(\"billing\"), or pass the wait to runExclusively or callExclusively"))
         .ifPresent(
             problem ->
                 QueuedLogger.create()

@@ -39,7 +39,7 @@ public class WaitingWork {
     assertThat(warnings(log))
         .containsExactly(
             "lasting(): the application also uses injected as an election with a lasting leader; give the lock a name of its own",
-            "unguarded(): it is not @Exclusive; add @Exclusive(\"billing\")",
+            "unguarded(): it is not @Exclusive; add @Exclusive(\"billing\"), or pass the wait to runExclusively or callExclusively",
             "unnamed(): its @LeaderOnly has no name; write @Exclusive(\"billing\")");
   }
 

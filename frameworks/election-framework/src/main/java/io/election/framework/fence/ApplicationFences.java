@@ -268,7 +268,7 @@ public final class ApplicationFences {
   public static StartRefusedException unguarded(String method) {
     return refusal(
         method,
-        "no bean guards it; write @Fenced together with @LeaderOnly or @Exclusive on the method that does the work");
+        "no bean guards it; write @Fenced together with @LeaderOnly or @Exclusive on the method that does the work; for a lock for each key add @LockKey, and inside callExclusively use JdbcFences");
   }
 
   /** Returns the failure of a start that cannot fence a method. */
