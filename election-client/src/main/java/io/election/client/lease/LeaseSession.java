@@ -166,7 +166,7 @@ public final class LeaseSession implements Leases {
   }
 
   /** Returns the records of a backend's keys; null if it keeps nothing of a free name. */
-  public static @Nullable KeyRecords keysOf(LeaseBackend backend) {
+  public static @Nullable KeyRecords<?> keysOf(LeaseBackend backend) {
     return backend instanceof RecordBackend records ? records.new Keys() : null;
   }
 

@@ -2,6 +2,7 @@ package io.election.client.lease;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import io.election.api.Leader;
 import io.election.api.internal.KeyedNames;
@@ -483,7 +484,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   }
 
   /** The records of keys, for their sweep. */
-  final class Keys implements KeyRecords {
+  final class Keys implements KeyRecords<Stored> {
     @Override
     public boolean hasMark(Class<? extends Annotation> mark) {
       return records.getClass().isAnnotationPresent(mark);
@@ -495,6 +496,16 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
       Map<String, Stored> found = view.list(prefix);
       sightings.seeKeys(prefix, found, moment());
       return List.copyOf(found.values());
+    }
+
+    /** A holder counts until its release, since a late answer makes a live one look expired. */
+    @Override
+    public Set<String> held(String prefix) throws LeaseException {
+      return list(prefix).stream()
+          .map(Stored::record)
+          .filter(record -> record.holder() != null)
+          .map(LeaseRecord::name)
+          .collect(toSet());
     }
 
     @Override

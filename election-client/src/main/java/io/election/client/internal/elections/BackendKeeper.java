@@ -73,7 +73,7 @@ public final class BackendKeeper extends LeaseKeeper {
     followed.looksUpOnRequest = !(backend instanceof LeaderMarks || backend.supportsFollowing());
     backend.onChange(() -> execute(this::look));
     session.onRefusal(this::refused);
-    KeyRecords keys = LeaseSession.keysOf(backend);
+    KeyRecords<?> keys = LeaseSession.keysOf(backend);
     boolean hasQuickRecords = keys != null && keys.hasMark(KeyRecords.Quick.class);
     if (hasQuickRecords) {
       session.pollKeysFaster();

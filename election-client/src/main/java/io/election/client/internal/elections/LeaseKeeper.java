@@ -117,7 +117,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   LeaseKeeper(
       Leases session,
-      @Nullable KeyRecords records,
+      @Nullable KeyRecords<?> records,
       Duration drainTimeout,
       Client client,
       LongSupplier clock,

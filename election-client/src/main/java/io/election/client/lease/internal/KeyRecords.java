@@ -1,17 +1,19 @@
 package io.election.client.lease.internal;
 
 import io.election.api.lease.LeaseException;
-import io.election.client.lease.LeaseRecords.Stored;
 import java.lang.annotation.Annotation;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The part of a backend with records that locks for keys need. The marks are annotations, because a
  * stable class must not implement an internal interface.
+ *
+ * @param <R> a record as it was listed
  */
-public interface KeyRecords {
+public interface KeyRecords<R> {
 
   /** Marks the records or the backend of a server that can hand a key over soon (rule O9). */
   @Retention(RetentionPolicy.RUNTIME)
@@ -25,8 +27,11 @@ public interface KeyRecords {
   boolean hasMark(Class<? extends Annotation> mark);
 
   /** Reads the records of the keys under a prefix, and so watches their holders (rule G3). */
-  List<Stored> list(String prefix) throws LeaseException;
+  List<R> list(String prefix) throws LeaseException;
 
   /** Deletes those of the listed records that were free, and releases those of dead holders. */
-  void sweep(List<Stored> listed) throws LeaseException;
+  void sweep(List<R> listed) throws LeaseException;
+
+  /** Returns the keys under a prefix whose records name a holder, even a dead one. */
+  Set<String> held(String prefix) throws LeaseException;
 }

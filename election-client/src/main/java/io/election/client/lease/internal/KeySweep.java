@@ -4,19 +4,16 @@ import io.election.api.internal.FenceStore;
 import io.election.api.internal.KeyedNames;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
-import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.partition.HolderList;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -67,7 +64,7 @@ public final class KeySweep {
   }
 
   private final Client client;
-  private final @Nullable KeyRecords records;
+  private final @Nullable KeyRecords<?> records;
   private final LongSupplier clock;
   private final Executor executor;
 
@@ -84,7 +81,7 @@ public final class KeySweep {
    * @param clock monotonic nanoseconds
    */
   public KeySweep(
-      Client client, @Nullable KeyRecords records, LongSupplier clock, Executor executor) {
+      Client client, @Nullable KeyRecords<?> records, LongSupplier clock, Executor executor) {
     this.client = client;
     this.records = records;
     this.clock = clock;
@@ -167,7 +164,8 @@ public final class KeySweep {
           refused = null;
         }
         FenceStore fences = target.fences();
-        succeeded(fences == null ? sweepRecords() : sweepFences(fences));
+        succeeded(
+            fences == null ? sweepRecords(Objects.requireNonNull(records)) : sweepFences(fences));
       } catch (LeaseException | RuntimeException failure) {
         failed(failure);
       } finally {
@@ -179,9 +177,8 @@ public final class KeySweep {
     }
 
     /** Returns whether it has found any. */
-    private boolean sweepRecords() throws LeaseException {
-      KeyRecords table = Objects.requireNonNull(records);
-      List<Stored> listed = table.list(prefix);
+    private <R> boolean sweepRecords(KeyRecords<R> table) throws LeaseException {
+      List<R> listed = table.list(prefix);
       inBatches(listed, table::sweep);
       return !listed.isEmpty();
     }
@@ -212,14 +209,7 @@ public final class KeySweep {
         HolderList list = client.holders(prefix);
         return list.isComplete() ? list.holders().keySet() : null;
       }
-      // A holder counts until its release, since a late answer makes a live one look expired.
-      Set<String> held = new HashSet<>();
-      for (Stored stored : records.list(prefix)) {
-        if (stored.record().holder() != null) {
-          held.add(stored.record().name());
-        }
-      }
-      return held;
+      return records.held(prefix);
     }
 
     /** Leaves the rest to the next sweep after one interval. */
@@ -227,7 +217,7 @@ public final class KeySweep {
       long sinceNanos = clock.getAsLong();
       List<T> all = new ArrayList<>(rows);
       // Replicas that sweep at once should not all begin with the same rows.
-      Collections.shuffle(all, new Random(sinceNanos));
+      Collections.rotate(all, Long.hashCode(sinceNanos));
       for (int from = 0; from < all.size() && mayGoOn(sinceNanos); from += ROWS_IN_BATCH) {
         List<T> batch = List.copyOf(all.subList(from, Math.min(all.size(), from + ROWS_IN_BATCH)));
         try {
