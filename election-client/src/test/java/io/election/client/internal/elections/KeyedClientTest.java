@@ -9,7 +9,13 @@ import io.election.api.LockNames;
 import io.election.api.lease.JobStore;
 import io.election.client.LeasedElections;
 import io.election.client.lease.RecordBackend;
+import io.election.tasks.internal.JobSet;
+import io.election.tasks.internal.JobThreads;
+import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.MemoryJobStore;
+import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSettings;
+import io.election.tasks.schedule.JobSpec;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +53,7 @@ class KeyedClientTest {
         List.of(
             () -> elections.election(KEY),
             () -> elections.partitions(KEY, 4),
+            () -> addJob(KEY),
             () -> elections.runOnce(KEY, Instant.EPOCH, () -> {}));
 
     for (Runnable use : uses) {
@@ -54,6 +62,33 @@ class KeyedClientTest {
           .withMessageContainingAll(KEY + " is the lock for a key", "runExclusively");
     }
     assertThat(table.rows).isEmpty();
+  }
+
+  private void addJob(String election) {
+    JobSpec spec =
+        new JobSpec(
+            "report",
+            election,
+            "report",
+            "",
+            JobSchedule.Stated.RUN_ONCE,
+            Duration.ZERO,
+            0,
+            false,
+            false);
+    JobSettings settings = new JobSettings(Duration.ZERO, Duration.ZERO, true, false);
+    JobTimer timer =
+        new JobTimer() {
+          @Override
+          public @Nullable Instant nextFiring() {
+            return null;
+          }
+
+          @Override
+          public void demandFiring() {}
+        };
+    new JobSet(new JobThreads(System::nanoTime), settings, any -> Optional.empty(), Optional::empty)
+        .add(spec, Duration.ZERO, () -> elections.watch(election), timer, event -> {});
   }
 
   @Test
