@@ -12,7 +12,7 @@ enum Limit {
   SLOW_RELEASE("has not confirmed the release"),
   JOB_UPDATE("to update its record");
 
-  /** The section on locks in {@code docs/reference/limits.md} has these words. */
+  /** The section on limits in {@code docs/reference/locks.md} has these words. */
   final String listedAs;
 
   Limit(String listedAs) {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class LimitTest {
   @Test
   void manualListsEachLimit() throws IOException {
-    String page = Files.readString(Path.of("../../docs/reference/limits.md"));
-    int start = page.indexOf("## Locks");
+    String page = Files.readString(Path.of("../../docs/reference/locks.md"));
+    int start = page.indexOf("## Limits");
     String section = page.substring(start, page.indexOf("\n## ", start));
 
     assertThat(Limit.values()).allSatisfy(limit -> assertThat(section).contains(limit.listedAs));
