@@ -171,7 +171,10 @@ public final class LeaseTable implements LeaseRecords {
             .filter(row -> SqlFailures.isLock(row.getValue()))
             .map(Map.Entry::getKey)
             .toList();
-    failed.keySet().removeAll(own.awaitOthers(locked));
+    // G6: the result of a row that was written must not wait for another row.
+    failed
+        .keySet()
+        .removeAll(results.written().isEmpty() ? own.awaitOthers(locked) : own.shared(locked));
     return results;
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -286,7 +287,10 @@ final class MySqlDialect extends CountingDialect {
     }
     String rows = " UNION ALL SELECT ?, ?".repeat(names.size());
     return writeJoined(
-        call, "DELETE ", rest.formatted(table.sql(), column, rows, names.size()), parameters);
+        call,
+        "DELETE ",
+        String.format(Locale.ROOT, rest, table.sql(), column, rows, names.size()),
+        parameters);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * The writes that one process has under way. A client may renew, release and acquire a name at the
@@ -54,6 +55,13 @@ final class OwnWrites {
         underWay.remove(this);
       }
       rows.ended().countDown();
+    }
+
+    /** Returns those of these rows that another write has had beside this one. */
+    Set<String> shared(Collection<String> names) {
+      return names.stream()
+          .filter(name -> beside.stream().anyMatch(other -> other.names().contains(name)))
+          .collect(Collectors.toSet());
     }
 
     /**

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.client.lease.LeaseRecords.WriteResults;
 import java.sql.Connection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -42,10 +44,12 @@ class H2OwnWritesTest extends DatabaseTestBase {
             + SlowCommit.class.getName()
             + "'");
     FutureTask<WriteResults> second =
-        new FutureTask<>(() -> table.writeAll(writes(names, "bob", "1")));
+        new FutureTask<>(() -> table.writeAll(writes(names.subList(0, 1), "bob", "1")));
     Future<Boolean> first = begin(() -> table.write(held(names.get(0), "ada"), "1"));
     try {
       LOCKED.join();
+      assertThat(table.writeAll(writes(names, "bob", "1")))
+          .isEqualTo(new WriteResults(Set.of(names.get(1)), Map.of()));
       Thread writer = new Thread(second);
       writer.start();
       eventually(() -> second.isDone() || awaitsOwnWrite(writer));
@@ -54,7 +58,7 @@ class H2OwnWritesTest extends DatabaseTestBase {
     }
 
     assertThat(first.get()).isTrue();
-    assertThat(second.get().written()).containsExactly(names.get(1));
+    assertThat(second.get().written()).isEmpty();
     assertThat(second.get().failed()).isEmpty();
   }
 
