@@ -1,6 +1,8 @@
 package io.election.framework.internal;
 
 import io.election.api.LockKey;
+import java.lang.annotation.Annotation;
+import java.lang.annotation.AnnotationFormatError;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
@@ -25,11 +27,12 @@ public record KeyMark(Class<?> bean, Method method, int index, List<String> prop
     List<KeyMark> marks = new ArrayList<>();
     for (Method method :
         GuardAnnotation.supertypes(bean).distinct().flatMap(KeyMark::methods).toList()) {
-      Parameter[] parameters = method.getParameters();
+      Annotation[][] parameters = parameterAnnotations(method);
       for (int index = 0; index < parameters.length; index++) {
-        LockKey mark = parameters[index].getAnnotation(LockKey.class);
-        if (mark != null) {
-          marks.add(new KeyMark(bean, method, index, List.of(mark.value())));
+        for (Annotation annotation : parameters[index]) {
+          if (annotation instanceof LockKey mark) {
+            marks.add(new KeyMark(bean, method, index, List.of(mark.value())));
+          }
         }
       }
     }
@@ -49,6 +52,15 @@ public record KeyMark(Class<?> bean, Method method, int index, List<String> prop
               .filter(method -> method.getParameterCount() > 0 && !method.isSynthetic());
     } catch (NoClassDefFoundError optionalDependency) {
       return Stream.empty();
+    }
+  }
+
+  /** Every bean is searched, and some compilers write annotations that the JVM cannot read. */
+  private static Annotation[][] parameterAnnotations(Method method) {
+    try {
+      return method.getParameterAnnotations();
+    } catch (AnnotationFormatError | LinkageError unreadable) {
+      return new Annotation[0][];
     }
   }
 
