@@ -26,6 +26,7 @@ public final class Benchmarks {
         busy-jobs    jobs of 50 ms on a distant database, beside db-scheduler
         calls        direct calls on free and busy names, beside ShedLock
         locks        the cost of a lock on each engine, beside Curator and an advisory lock
+        keys         new keys and a hot key, beside JdbcLockRegistry, ShedLock and an advisory lock
       BENCHMARK --help lists its options with their defaults.
       """;
 
@@ -63,6 +64,7 @@ public final class Benchmarks {
         case "busy-jobs" -> new BusyJobsBenchmark(options).run();
         case "calls" -> new CallsBenchmark(options).run();
         case "locks" -> new LocksBenchmark(options).run();
+        case "keys" -> new KeysBenchmark(options).run();
         default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
       }
     } catch (BenchmarkOptions.Unusable unusable) {

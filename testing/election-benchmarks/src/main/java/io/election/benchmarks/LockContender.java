@@ -93,7 +93,7 @@ record LockContender(LockReplica ada, LockReplica bob, Runnable stopServers)
         pool::close);
   }
 
-  private static void execute(Connection connection, String sql, String name) throws SQLException {
+  static void execute(Connection connection, String sql, String name) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setString(1, name);
       statement.execute();

@@ -60,7 +60,7 @@ record LockReplica(BiPredicate<String, Runnable> lock, Runnable closing) impleme
     };
   }
 
-  private static BiPredicate<String, Runnable> shedLock(AgroalDataSource pool) {
+  static BiPredicate<String, Runnable> shedLock(AgroalDataSource pool) {
     LockingTaskExecutor executor =
         new DefaultLockingTaskExecutor(
             new JdbcTemplateLockProvider(

@@ -3,7 +3,6 @@ package io.election.benchmarks;
 import static io.election.benchmarks.Callers.pause;
 import static io.election.benchmarks.Callers.repeat;
 import static io.election.benchmarks.Callers.require;
-import static io.election.benchmarks.Callers.sum;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.logging.Level;
@@ -27,7 +25,6 @@ final class LocksBenchmark {
 
   private static final Logger LOG = Logger.getLogger("io.election");
   private static final long TASK_NANOS = MILLISECONDS.toNanos(20);
-  private static final long BUSY_TASK_NANOS = MILLISECONDS.toNanos(10);
   private static final long SHORTEST_HOLD_NANOS = MILLISECONDS.toNanos(50);
   private static final long LONGEST_HOLD_NANOS = MILLISECONDS.toNanos(250);
 
@@ -138,24 +135,9 @@ final class LocksBenchmark {
   }
 
   private void measureBusyLock(Column column) throws Exception {
-    AtomicInteger running = new AtomicInteger();
-    List<Integer> runs =
-        repeat(
-            measureNanos,
-            thread -> {
-              long began = System.nanoTime();
-              call(
-                  column.contender.replicaOf(thread),
-                  "busy",
-                  () -> {
-                    column.longestWaitNanos.accumulateAndGet(System.nanoTime() - began, Math::max);
-                    require(running.incrementAndGet() == 1, "two calls overlap");
-                    pause(BUSY_TASK_NANOS);
-                    running.decrementAndGet();
-                  });
-              return true;
-            });
-    column.rates.add(sum(runs) * 1e9 / measureNanos);
+    column.rates.add(
+        Callers.contend(
+            measureNanos, "busy", column.contender::replicaOf, column.longestWaitNanos));
   }
 
   private void report(List<Column> columns) {
