@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
+import io.election.api.LockKey;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import org.slf4j.Logger;
@@ -13,6 +14,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Sells ten items. Each replica takes orders, and the lock "stock" keeps them from overselling. */
@@ -21,6 +23,7 @@ public class OrderController {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrderController.class);
   private static final int STOCK = 10;
+  private static final int VOUCHERS = 3;
 
   private final JdbcTemplate database;
 
@@ -55,6 +58,26 @@ public class OrderController {
       Thread.sleep(15_000);
     }
     return answer;
+  }
+
+  /** Gives each customer three vouchers. The seconds stand for a slow call of a partner. */
+  @PostMapping("/vouchers/{tenant}")
+  @Exclusive("customer")
+  @Fenced
+  @Transactional
+  ResponseEntity<String> voucher(
+      @LockKey @PathVariable("tenant") String tenant,
+      @RequestParam(name = "seconds", defaultValue = "0") int seconds)
+      throws InterruptedException {
+    String count = "select count(*) from voucher where tenant = ?";
+    int left = VOUCHERS - database.queryForObject(count, Integer.class, tenant);
+    if (left <= 0) {
+      return ResponseEntity.status(HttpStatus.CONFLICT).body("no vouchers left\n");
+    }
+    LOG.info("asks the partner for a voucher for {}", tenant);
+    Thread.sleep(seconds * 1000L);
+    database.update("insert into voucher (tenant) values (?)", tenant);
+    return ResponseEntity.ok((left - 1) + " vouchers left\n");
   }
 
   @ExceptionHandler(NotLeaderException.class)

@@ -2,6 +2,7 @@ package org.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.LockNames;
 import io.election.spring.test.AutoConfigureFakeElection;
 import io.election.spring.test.AutoConfigureFakeScheduler;
 import io.election.test.FakeElections;
@@ -15,7 +16,7 @@ import org.springframework.web.context.WebApplicationContext;
 @SpringBootTest
 @AutoConfigureFakeElection
 @AutoConfigureFakeScheduler
-@Sql(statements = "delete from purchase")
+@Sql(statements = {"delete from purchase", "delete from voucher"})
 class OrderingTest {
 
   @Autowired FakeElections elections;
@@ -30,5 +31,17 @@ class OrderingTest {
 
     elections.freeLock("stock");
     assertThat(web.post().uri("/orders/acme")).hasBodyTextEqualTo("9 left\n");
+  }
+
+  @Test
+  void voucherNeedsOnlyTheKeyOfItsCustomer() {
+    MockMvcTester web = MockMvcTester.from(shop);
+
+    elections.occupyLock(LockNames.of("customer", "acme"));
+    assertThat(web.post().uri("/vouchers/acme")).hasStatus(503);
+    assertThat(web.post().uri("/vouchers/globex")).hasBodyTextEqualTo("2 vouchers left\n");
+
+    elections.freeLock(LockNames.of("customer", "acme"));
+    assertThat(web.post().uri("/vouchers/acme")).hasBodyTextEqualTo("2 vouchers left\n");
   }
 }
