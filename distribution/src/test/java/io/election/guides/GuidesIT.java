@@ -39,10 +39,13 @@ class GuidesIT {
 
   @TempDir private static Path directory;
 
-  /** Each row is read by one person, who needs the first page for the second. */
+  /** Each row is read by one person, who needs the earlier pages for the later. */
   static Stream<List<String>> guides() throws IOException {
     List<String> together =
-        List.of("docs/integration/quarkus.md", "docs/howto/test-your-application.md");
+        List.of(
+            "docs/integration/quarkus.md",
+            "docs/howto/test-your-application.md",
+            "docs/howto/test-in-quarkus.md");
     List<List<String>> guides = new ArrayList<>(List.of(together, List.of("README.md")));
     for (String place : List.of("docs/tutorial", "docs/integration", "docs/howto", "examples")) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(place))) {

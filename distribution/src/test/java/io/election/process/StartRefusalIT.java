@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,26 @@ class StartRefusalIT {
 
   private static final String COULD_NOT_START = "election: cannot start: ";
   private static final Path REFERENCE = Path.of("..", "docs", "reference", "error-messages.md");
+
+  /** The culprits of the refusals that need no note, and so have no row in the reference. */
+  private static final Set<String> WITHOUT_NOTE =
+      Set.of(
+          "node.id",
+          "node.id='two'",
+          "election.members.1 and election.members.2",
+          "election.rpc-timeout < election.timeout.min: 1000 ms >= 500 ms",
+          "election.timeout.ceiling <= 10000 ms: 11000 ms > 10000 ms",
+          "election.timeout.min='500'",
+          "election.timeout.min='3ms'",
+          "unknown key election.hartbeat-interval",
+          "election.priority='101'",
+          "election.release-on-shutdown='yes'",
+          "election.last-words='yes'",
+          "election.engine='jdbc' works without nodes",
+          "election.transport='pigeon'",
+          "election.security.insecure='no'",
+          "election.security.shared-secret-file: secret does not exist",
+          "election.security.tls-configuration='peers'");
 
   @TempDir private Path directory;
 
@@ -218,12 +239,12 @@ class StartRefusalIT {
         .singleElement()
         .asString()
         .contains(culprit)
-        .satisfies(StartRefusalIT::assertDocumented);
+        .satisfies(line -> assertDocumented(line, culprit));
   }
 
-  /** The reference shows every refusal as it is printed. */
-  private static void assertDocumented(String line) {
-    if (line.startsWith(COULD_NOT_START)) {
+  /** The reference shows each refusal that needs a note as it is printed. */
+  private static void assertDocumented(String line, String culprit) {
+    if (line.startsWith(COULD_NOT_START) && !WITHOUT_NOTE.contains(culprit)) {
       String example =
           line.substring(COULD_NOT_START.length())
               .replaceFirst("^127.0.0.1:\\d+ is in use", "127.0.0.1:PORT is in use")

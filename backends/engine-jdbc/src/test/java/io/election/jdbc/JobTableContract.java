@@ -274,7 +274,7 @@ abstract class JobTableContract extends DatabaseTestBase {
   }
 
   private static String statementOfManual(String comment) throws IOException {
-    String page = Files.readString(Path.of("../../docs/howto/use-your-database.md"));
+    String page = Files.readString(Path.of("../../docs/howto/control-jobs.md"));
     Matcher statement = Pattern.compile("-- " + comment + "\\R([^;]+);").matcher(page);
     assertThat(statement.find()).as(comment).isTrue();
     return statement.group(1).replace("'ID'", "'billing'");
