@@ -53,6 +53,9 @@ final class FenceTable implements FenceStore {
   private final TableSetup setup;
   private final Map<String, Long> raised = new ConcurrentHashMap<>();
 
+  /** It is not tried again, since a pool may discard a connection after each such error. */
+  private volatile boolean refusesUpsert;
+
   /** It is public for {@link java.util.ServiceLoader} alone. */
   public static final class Service implements FenceStore.Provider {
     @Override
@@ -230,6 +233,9 @@ final class FenceTable implements FenceStore {
 
   private boolean tryRaise(RowFence fence, boolean isLongLocked) throws LeaseException {
     try {
+      if (!isLongLocked && mayUpsert(fence) && call(fence.table(), call -> upsert(call, fence))) {
+        return true;
+      }
       return call(fence.table(), call -> tryRaise(call, fence, isLongLocked));
     } catch (LeaseException failure) {
       if (SqlFailures.isOverdueStatement(failure)) {
@@ -274,6 +280,38 @@ final class FenceTable implements FenceStore {
         return false;
       }
       throw failure;
+    }
+  }
+
+  /** Each hold of a key raises its row, which PostgreSQL can do in one round trip. */
+  private boolean mayUpsert(RowFence fence) {
+    return KeyedNames.isKey(fence.name())
+        && fence.table().dialect() instanceof PostgreSqlDialect
+        && !refusesUpsert;
+  }
+
+  /** Returns false if it has written nothing. The usual statements then find the cause. */
+  private boolean upsert(DatabaseCall call, RowFence fence) throws SQLException {
+    String table = fence.table().sql();
+    // Without the first condition, it would wait for the lock of a row that it leaves unchanged.
+    String sql =
+        "INSERT INTO "
+            + table
+            + " AS t (name, token) SELECT ?, ? WHERE NOT EXISTS (SELECT FROM "
+            + table
+            + " WHERE name = ? AND token >= ?)"
+            + " ON CONFLICT (name) DO UPDATE SET token = excluded.token"
+            + " WHERE t.token < excluded.token";
+    try {
+      return call.update(sql, List.of(fence.name(), fence.token(), fence.name(), fence.token()))
+          == 1;
+    } catch (SQLException failure) {
+      if (SqlFailures.refusesUpsert(failure)) {
+        refusesUpsert = true;
+      } else if (!SqlFailures.isOfRace(failure) && !SqlFailures.lacksKey(failure)) {
+        throw failure;
+      }
+      return false;
     }
   }
 

@@ -63,6 +63,11 @@ final class SqlFailures {
     return has(failure, "42P10") || failure.getErrorCode() == MYSQL_NO_SUCH_KEY;
   }
 
+  /** PostgreSQL has no {@code ON CONFLICT} for a deferrable key, or beside a rule. */
+  static boolean refusesUpsert(SQLException failure) {
+    return has(failure, "55000", "0A000");
+  }
+
   /** A savepoint could not be set, or has ended with its statement. */
   static boolean lacksTransaction(SQLException failure) {
     return causes(failure)
