@@ -275,22 +275,24 @@ final class MySqlDialect extends CountingDialect {
   @Override
   int delete(DatabaseCall call, Table table, String column, List<String> names, List<Long> values)
       throws SQLException {
-    String rest =
-        "%1$s FROM (SELECT t.name FROM (SELECT name, %2$s FROM %1$s WHERE FALSE%3$s) w"
-            + " STRAIGHT_JOIN %1$s t FORCE INDEX (PRIMARY) ON t.name = w.name AND t.%2$s = w.%2$s"
-            + " LIMIT %4$s FOR UPDATE SKIP LOCKED) s"
-            + " STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON %1$s.name = s.name";
     List<Object> parameters = new ArrayList<>();
     for (int row = 0; row < names.size(); row++) {
       parameters.add(names.get(row));
       parameters.add(values.get(row));
     }
     String rows = " UNION ALL SELECT ?, ?".repeat(names.size());
-    return writeJoined(
-        call,
-        "DELETE ",
-        String.format(Locale.ROOT, rest, table.sql(), column, rows, names.size()),
-        parameters);
+    String rest =
+        String.format(
+            Locale.ROOT,
+            "%1$s FROM (SELECT t.name FROM (SELECT name, %2$s FROM %1$s WHERE FALSE%3$s) w"
+                + " STRAIGHT_JOIN %1$s t FORCE INDEX (PRIMARY) ON t.name = w.name AND t.%2$s = w.%2$s"
+                + " LIMIT %4$s FOR UPDATE SKIP LOCKED) s"
+                + " STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON %1$s.name = s.name",
+            table.sql(),
+            column,
+            rows,
+            names.size());
+    return writeJoined(call, "DELETE ", rest, parameters);
   }
 
   @Override
