@@ -209,7 +209,8 @@ final class FenceTable implements FenceStore {
     long warnAt = System.nanoTime() + TIMEOUTS.statement().toNanos();
     boolean hasWarned = false;
     while (!tryRaise(fence, hasWarned)) {
-      fence.requireLatest(stored(fence.table(), fence.name()));
+      // Only a caller that still has its lease has reason to doubt that a successor has begun.
+      fence.requireLatest(stored(fence.table(), fence.name()), mayWait);
       if (!mayWait.getAsBoolean()) {
         throw new NotLeaderException(
             "the lease ended while the fence of " + fence.name() + " was locked",

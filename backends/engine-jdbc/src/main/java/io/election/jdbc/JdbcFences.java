@@ -3,6 +3,7 @@ package io.election.jdbc;
 import io.election.api.Fence;
 import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException;
+import io.election.api.internal.FenceRollbacks;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.KeyedNames;
 import java.sql.SQLException;
@@ -22,6 +23,7 @@ import javax.sql.DataSource;
 public final class JdbcFences implements AutoCloseable {
 
   private final FenceTable table;
+  private final FenceRollbacks rollbacks = new FenceRollbacks(System::nanoTime);
 
   private JdbcFences(FenceTable table) {
     this.table = table;
@@ -61,7 +63,7 @@ public final class JdbcFences implements AutoCloseable {
       throw new IllegalArgumentException(
           "the fence of a key needs the lease of its call; use raise(LeaderCall) with LeaderCall.current()");
     }
-    return table.raise(name, token, () -> true);
+    return rollbacks.watch(table.raise(name, token, () -> true));
   }
 
   /**
@@ -74,10 +76,10 @@ public final class JdbcFences implements AutoCloseable {
    */
   public Fence raise(LeaderCall run) throws SQLException {
     if (run instanceof FenceStore.Call call) {
-      return call.raise(table, null);
+      return rollbacks.watch(call.raise(table, null));
     }
     String job = run.job().orElseThrow(() -> new IllegalArgumentException(FenceStore.NO_ROW));
-    return table.raise(FenceStore.rowOfJob(job), run.token(), run::mayWork);
+    return rollbacks.watch(table.raise(FenceStore.rowOfJob(job), run.token(), run::mayWork));
   }
 
   /** Ends its threads. The data source stays open. */

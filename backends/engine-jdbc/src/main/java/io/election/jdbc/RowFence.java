@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Checks one row of the {@link FenceTable} in a transaction of the application (rule X2). */
 record RowFence(FenceTable fences, Table table, String name, long token) implements Fence {
@@ -35,7 +36,8 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
     }
     try {
       Optional<Long> seen = lock(connection);
-      requireLatest(seen);
+      // The row has had this token, so no reset of the tokens explains a higher one.
+      requireLatest(seen, () -> false);
       if (!seen.equals(Optional.of(token))) {
         throw new SQLTransactionRollbackException(
             "the transaction is older than the fence of "
@@ -50,7 +52,7 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
       // Above read committed, a successor shows as a serialization failure, as other conflicts do.
       if (SqlFailures.isOfRace(failure)) {
         try {
-          requireLatest(fences.stored(table, name));
+          requireLatest(fences.stored(table, name), () -> false);
         } catch (LeaseException unknown) {
           failure.addSuppressed(unknown);
         }
@@ -116,7 +118,12 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
     return DatabaseCall.firstColumn(query).stream().map(Long::valueOf).max(Long::compare);
   }
 
-  void requireLatest(Optional<Long> stored) {
+  /**
+   * Refuses this token if the row has a higher one.
+   *
+   * @param mayBeReset whether the row may be from before a reset of the election's tokens
+   */
+  void requireLatest(Optional<Long> stored, BooleanSupplier mayBeReset) {
     if (stored.isPresent() && stored.get() > token) {
       throw new NotLeaderException(
           "the fence of "
@@ -125,7 +132,9 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
               + token
               + ", because a successor has begun with "
               + stored.get()
-              + "; if the election's tokens were reset instead, set election.token-floor above that",
+              + (mayBeReset.getAsBoolean()
+                  ? "; if the election's tokens were reset instead, set election.token-floor above that"
+                  : ""),
           null,
           Reason.LEASE_LOST);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.Fence;
 import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException;
+import io.election.api.internal.FenceRollbacks;
 import io.election.api.internal.LeaderMarks;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.JobThreads;
@@ -115,6 +116,29 @@ abstract class FenceContract extends DatabaseTestBase {
     frozen.commit();
     raising.get().commit(uncommitted(url, "INSERT INTO entry VALUES (2)"));
     assertThat(entries()).containsExactly("1", "2");
+  }
+
+  @Test
+  void rollbackIsCountedAndLoggedAndOnlyARefusedHolderIsAdvisedOfTheFloor() throws Exception {
+    long before = FenceRollbacks.count();
+    Fence fence = ada.raise("billing", 1);
+    ben.raise("billing", 2).commit(uncommitted(url));
+
+    for (int time = 0; time < 2; time++) {
+      assertThatThrownBy(() -> fence.commit(uncommitted(url)))
+          .hasMessageEndingWith("a successor has begun with 2");
+    }
+    assertThatThrownBy(() -> ben.raise("billing", 1)).hasMessageContaining("election.token-floor");
+    FenceTable table = new FenceTable(pool(Pool.HIKARI, url, 2, true), JdbcOptions.defaults());
+    try (AutoCloseable closing = table::close) {
+      assertThatThrownBy(() -> table.raise("billing", 1, () -> false))
+          .as("after the end of the lease")
+          .hasMessageEndingWith("a successor has begun with 2");
+    }
+
+    assertThat(FenceRollbacks.count() - before).isEqualTo(2);
+    assertThat(logged().toString())
+        .containsOnlyOnce("rolls a transaction back: the fence of billing refuses the token 1");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.election.framework.fence;
 
 import io.election.api.Fence;
+import io.election.api.internal.FenceRollbacks;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.TestKit;
 import io.election.api.lease.ApplicationResources;
@@ -74,6 +75,7 @@ public final class ApplicationFences {
   private final Supplier<Surroundings> surroundings;
   private final BooleanSupplier isMember;
   private final RefusedHolders holders = new RefusedHolders(System::nanoTime);
+  private final FenceRollbacks rollbacks = new FenceRollbacks(System::nanoTime);
   private volatile @Nullable OpenFences opened;
   private volatile boolean isTest;
   private volatile Supplier<RunFacts> run = () -> RunFacts.ORDINARY;
@@ -154,7 +156,7 @@ public final class ApplicationFences {
 
   private Fence raise(FenceStore store, String election, GuardedCall call) {
     try {
-      return holders.raise(store, election, call);
+      return rollbacks.watch(holders.raise(store, election, call));
     } catch (SQLException failure) {
       throw new IllegalStateException(failure.getMessage(), failure);
     }
