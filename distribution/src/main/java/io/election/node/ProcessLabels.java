@@ -2,6 +2,7 @@ package io.election.node;
 
 import io.election.api.transport.RouteTemplates;
 import io.election.quarkus.metrics.RequestLabels;
+import io.micrometer.core.instrument.config.MeterFilter;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -16,6 +17,13 @@ class ProcessLabels {
   RequestLabels knownPathsOnly(RouteTemplates endpoints) {
     return RequestLabels.ofWholeServer(
         path -> endpoints.templateOf(path).or(() -> ofDashboard(path)));
+  }
+
+  /** A node of its own fences no transactions. */
+  @Produces
+  @Singleton
+  MeterFilter noFences() {
+    return MeterFilter.denyNameStartsWith("election.fence.");
   }
 
   static void disable(@Disposes RequestLabels labels) {

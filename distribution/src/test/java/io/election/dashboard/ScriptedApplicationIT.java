@@ -56,6 +56,31 @@ class ScriptedApplicationIT extends ScriptedDashboard {
               "partitions"
               """);
 
+  private static final String WITH_LOCKS =
+      OVERVIEW.replace(
+          "\"mayRelease\":true}",
+          """
+          "mayRelease":true},
+          {"name":"account","state":"UNKNOWN","holder":null,"onDemand":true,"hasKeys":true,
+           "calls":{"count":12480,"busy":31,"longestWaitMs":1200}},
+          {"name":"mail","state":"FREE","holder":null,"onDemand":true,
+           "calls":{"count":0,"busy":0,"longestWaitMs":0}},
+          {"name":"stock","state":"HELD","holder":{"name":"web-1"},"token":"18","onDemand":true,
+           "calls":{"count":1,"busy":0,"longestWaitMs":4}}
+          """);
+
+  private static final String IN_AN_OUTAGE =
+      """
+      {"application":"orders","replica":"web-2","engine":"jdbc",
+       "engineDescription":"the table public.election_lease","now":"2026-03-02T09:14:05Z",
+       "mayChange":true,"problems":["the job store fails: Connection refused"],"partitions":[],
+       "elections":[{"name":"orders","state":"UNKNOWN","holder":null}],
+       "jobs":[
+        {"id":"orders/org.acme.Stock#count","schedule":"0 14 * * * *","recorded":false,
+         "recordUnknown":true,"overdue":false,"running":null,"lastRun":null,"result":null,
+         "problem":"cannot be shown, since the job store fails"}]}
+      """;
+
   private static final String JSON = "application/json";
 
   private volatile String served = OVERVIEW;
@@ -425,6 +450,41 @@ class ScriptedApplicationIT extends ScriptedDashboard {
     assertThat(page.headline()).isEqualTo("The overview is incomplete");
     assertThat(page.text("#embedded"))
         .containsSubsequence("Node 1 (this replica)", "Leads", "Node 2", "No answer", "b:7101");
+  }
+
+  @Test
+  void rowOfALockShowsItsCallsAndALockWithKeysIsNeverFree() {
+    page.size(390, 844, 1);
+    show(WITH_LOCKS);
+
+    assertThat(page.elections().replace('\u00a0', ' '))
+        .containsSubsequence(
+            "account lock",
+            "12,480 calls on this replica, 31 busy, longest wait 1.2 s",
+            "one holder per key",
+            "mail lock",
+            "0 calls on this replica",
+            "free",
+            "stock lock",
+            "1 call on this replica, 0 busy, longest wait 4 ms",
+            "web-1")
+        .containsOnlyOnce("free");
+    assertThat(page.overflowing(390)).isEmpty();
+    assertThat(Axe.violations(page)).isEmpty();
+  }
+
+  @Test
+  void outageLeavesRecordsAndCountsUnknown() {
+    page.size(390, 844, 1);
+    show(IN_AN_OUTAGE);
+
+    assertThat(jobs())
+        .contains("Record unknown", "All 1", "Overdue unknown", "Paused unknown")
+        .doesNotContain("No record", " 0\n");
+    assertThat(page.overflowing(390)).isEmpty();
+
+    served = IN_AN_OUTAGE.replace("\"overdue\":false", "\"overdue\":true");
+    awaitText(this::jobs, "Overdue 1+");
   }
 
   private String jobHistory() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Election;
+import io.election.api.Elections;
 import io.election.api.HandOverResult;
 import io.election.api.Leader;
 import io.election.api.Member;
@@ -21,12 +22,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -182,6 +185,37 @@ class ElectionNodeTest {
           .hasMessageContaining(":" + other.getLocalPort());
     }
     builder(1, 1).build().close();
+  }
+
+  @Test
+  @Timeout(120)
+  void locksOfAMemberShowInItsMeters() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    Elections elections =
+        start(alone().metrics(MicrometerInstruments.factory(registry))).elections();
+    Supplier<Boolean> rival = () -> elections.runExclusively("stock", Duration.ZERO, () -> {});
+
+    elections.runExclusively(
+        "stock",
+        Duration.ofMinutes(1),
+        () -> {
+          assertThat(rival.get()).as("an inner call runs").isTrue();
+          assertThat(CompletableFuture.supplyAsync(rival, task -> new Thread(task).start()).join())
+              .isFalse();
+        });
+
+    for (String outcome : List.of("acquired", "busy")) {
+      assertThat(
+              registry
+                  .get("election.lock.wait")
+                  .tags("lock", "stock", "outcome", outcome)
+                  .timer()
+                  .count())
+          .as(outcome)
+          .isOne();
+    }
+    assertThat(registry.get("election.lock.held").tag("lock", "stock").timer().count()).isOne();
+    assertThat(registry.find("election.fence.refused").functionCounter()).isNotNull();
   }
 
   @Test

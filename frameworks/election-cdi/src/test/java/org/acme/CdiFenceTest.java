@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.NotLeaderException;
+import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
+import io.election.api.internal.FenceRollbacks;
 import io.election.cdi.ElectionExtension;
 import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
 import io.election.test.FakeElection;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.concurrent.Asynchronous;
 import jakarta.enterprise.concurrent.Schedule;
@@ -46,6 +51,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -208,6 +214,7 @@ class CdiFenceTest {
             "election.client.ttl=1m",
             "election.schedule.max-clock-skew=1ms");
     Job job = container.select(Job.class).get();
+    long earlierRollbacks = FenceRollbacks.count();
     AtomicReference<Throwable> failure = new AtomicReference<>();
     await(
         () -> {
@@ -217,7 +224,70 @@ class CdiFenceTest {
     assertThat(failure.get())
         .isInstanceOf(NotLeaderException.class)
         .hasMessageContaining("was abandoned");
+    assertThat(FenceRollbacks.count() - earlierRollbacks).isOne();
     assertThat(container.select(Server.class).get().commits).isOne();
+  }
+
+  @Singleton
+  static class Registry extends SimpleMeterRegistry {}
+
+  @Singleton
+  static class Stock {
+    @Exclusive("stock")
+    @WaitAtMost("1m")
+    @Fenced
+    void reserve(Runnable work) {
+      work.run();
+    }
+
+    @Exclusive("stock")
+    @WaitAtMost("0s")
+    void count() {}
+  }
+
+  @Test
+  void busyLockAndRollbackShowInTheMetersAndAnInnerCallDoesNot() {
+    SeContainer container =
+        deployments.start(
+            List.of(
+                Server.class,
+                Manager.class,
+                Writer.class,
+                Stock.class,
+                Registry.class,
+                JobBackend.class),
+            "election.engine=own-jobs",
+            "election.client.ttl=1m");
+    Stock stock = container.select(Stock.class).get();
+    Registry meters = container.select(Registry.class).get();
+    FunctionCounter refused = meters.get("election.fence.refused").functionCounter();
+    double before = refused.count();
+    Runnable work =
+        () -> {
+          stock.count();
+          assertThatThrownBy(
+                  CompletableFuture.runAsync(stock::count, task -> new Thread(task).start())::join)
+              .hasCauseInstanceOf(NotLeaderException.class);
+          container
+              .select(Writer.class)
+              .get()
+              .write(container.select(Server.class).get()::successorBegins);
+        };
+
+    assertThatThrownBy(() -> stock.reserve(work)).hasMessageContaining("a successor has begun");
+
+    assertThat(refused.count() - before).isOne();
+    for (String outcome : List.of("acquired", "busy")) {
+      assertThat(
+              meters
+                  .get("election.lock.wait")
+                  .tags("lock", "stock", "outcome", outcome)
+                  .timer()
+                  .count())
+          .as(outcome)
+          .isOne();
+    }
+    assertThat(meters.get("election.lock.held").tag("lock", "stock").timer().count()).isOne();
   }
 
   @Test

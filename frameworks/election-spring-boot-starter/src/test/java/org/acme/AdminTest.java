@@ -252,10 +252,21 @@ class AdminTest {
     await("nobody leads", () -> web.first("elections").get("state").text().equals("FREE"));
     assertThat(web.first("jobs").get("problem").text()).contains("damaged");
     assertThat(web.act("pause", JOB, "")).isEqualTo(409);
+    assertThat(web.first("jobs").get("recordUnknown").scalar()).isEqualTo(false);
 
     sql.execute("ALTER TABLE election_job ALTER COLUMN paused RENAME TO other");
     assertThat(web.admin().overview().problems()).singleElement().asString().contains("job store");
     assertThat(web.act("pause", JOB, "")).isEqualTo(503);
+  }
+
+  @Test
+  void recordIsUnknownWhileTheStoreFails() {
+    Replica worker = worker("20s");
+
+    new JdbcTemplate(new DriverManagerDataSource(url))
+        .execute("ALTER TABLE election_job ALTER COLUMN paused RENAME TO other");
+
+    assertThat(worker.first("jobs").get("recordUnknown").scalar()).isEqualTo(true);
   }
 
   @Test

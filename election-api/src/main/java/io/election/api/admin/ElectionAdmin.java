@@ -50,6 +50,25 @@ public interface ElectionAdmin {
   }
 
   /**
+   * Returns whether a name stands for one lock for each key. The overview shows no key.
+   *
+   * @since 1.1.0
+   */
+  default boolean hasKeys(String lock) {
+    return false;
+  }
+
+  /**
+   * Returns this replica's calls of a lock, with those of all its keys. It is empty if they are not
+   * counted under that name.
+   *
+   * @since 1.1.0
+   */
+  default Optional<Overview.LockCalls> callsOf(String lock) {
+    return Optional.empty();
+  }
+
+  /**
    * Begins no further run of a job. A present run goes on, and the firings during the pause are not
    * caught up.
    *

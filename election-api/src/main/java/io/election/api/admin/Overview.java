@@ -4,6 +4,7 @@ import io.election.api.Engine;
 import io.election.api.Leader;
 import io.election.api.PartitionStatus;
 import io.election.api.lease.JobRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,8 @@ public record Overview(
    * One election.
    *
    * @param holder null if there is none, or if this replica has seen no renewal for a ttl
-   * @param isKnown false if the holder could not be read
+   * @param isKnown false if the holder could not be read, or if each {@linkplain
+   *     ElectionAdmin#hasKeys key} has its own
    * @param mayTransfer whether this replica can transfer the name now
    * @param mayRelease whether this replica can release the name now
    */
@@ -42,6 +44,16 @@ public record Overview(
       boolean isKnown,
       boolean mayTransfer,
       boolean mayRelease) {}
+
+  /**
+   * The direct calls of one lock on one replica since its start, without inner calls.
+   *
+   * @param count those that have been granted or refused
+   * @param busy those that were refused because other work held the lock
+   * @param longestWait from a call to its decision
+   * @since 1.1.0
+   */
+  public record LockCalls(long count, long busy, Duration longestWait) {}
 
   /**
    * One group of partitions.

@@ -118,5 +118,13 @@ public interface Instruments extends AutoCloseable {
     default Consumer<Duration> showLockHeld(String lock) {
       return time -> {};
     }
+
+    /**
+     * Shows how many transactions the fences of this process have rolled back. It may be called
+     * again with the same count.
+     *
+     * @since 1.1.0
+     */
+    default void showFenceRefusals(LongSupplier refused) {}
   }
 }

@@ -158,6 +158,17 @@ public class MicrometerInstruments implements Instruments {
       }
 
       @Override
+      public void showFenceRefusals(LongSupplier refused) {
+        String name = "election.fence.refused";
+        // Micrometer warns of a second registration.
+        if (registry.find(name).meter() == null) {
+          FunctionCounter.builder(name, refused, unused -> refused.getAsLong())
+              .description("Transactions that a fence has rolled back")
+              .register(registry);
+        }
+      }
+
+      @Override
       public void showReplica(ElectionMonitor monitor) {
         StateMeters.register(new NodeMeters(registry, monitor.status().nodeId()), monitor);
       }

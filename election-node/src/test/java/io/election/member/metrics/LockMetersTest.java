@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.LockNames;
 import io.election.api.NotLeaderException.Reason;
+import io.election.api.admin.Overview;
 import io.election.fixtures.LogLines;
 import io.election.member.metrics.internal.LockMeters;
 import io.micrometer.core.instrument.Tags;
@@ -27,6 +28,7 @@ class LockMetersTest {
 
   private List<String> tags() {
     return registry.getMeters().stream()
+        .filter(Timer.class::isInstance)
         .map(meter -> String.valueOf(meter.getId().getTag("lock")))
         .distinct()
         .toList();
@@ -50,7 +52,7 @@ class LockMetersTest {
     assertThat(waits("stock", "lease_lost").count()).isOne();
     assertThat(registry.get("election.lock.held").timer().totalTime(TimeUnit.NANOSECONDS))
         .isEqualTo(7);
-    assertThat(meters.callsOf("stock")).contains(new LockMeters.Calls(3, 1, Duration.ofNanos(9)));
+    assertThat(meters.callsOf("stock")).contains(new Overview.LockCalls(3, 1, Duration.ofNanos(9)));
   }
 
   @Test

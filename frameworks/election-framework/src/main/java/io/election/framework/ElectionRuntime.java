@@ -497,6 +497,7 @@ public final class ElectionRuntime {
                     Optional.ofNullable(memoryJobs).flatMap(MemoryJobs::existing).or(present::jobs),
                     elections,
                     used,
+                    locks.meters(),
                     keepsHistory));
   }
 

@@ -24,6 +24,7 @@ import io.election.framework.admin.JobAdmin;
 import io.election.framework.admin.JobCensus;
 import io.election.framework.admin.LeaderAdmin;
 import io.election.framework.jobs.JobGuards;
+import io.election.member.metrics.internal.LockMeters;
 import io.election.tasks.NameLock;
 import io.election.tasks.internal.JobDriver;
 import java.lang.System.Logger;
@@ -59,6 +60,7 @@ final class RuntimeAdmin implements ElectionAdmin {
       Optional<JobDriver> jobs,
       RestartableElections named,
       UsedElections used,
+      LockMeters meters,
       boolean keepsHistory) {
     List<String> names() {
       return Stream.concat(Stream.of(participant.leaders().defaultName()), named.names().stream())
@@ -73,6 +75,10 @@ final class RuntimeAdmin implements ElectionAdmin {
       return !isOfNodes && named.ifEntered(name).map(NameLock::onDemand).isPresent();
     }
 
+    boolean hasKeys(String name) {
+      return named.kinds.hasKeys(name);
+    }
+
     private boolean isUnused(String name) {
       return !used.hasDefault() && name.equals(participant.leaders().defaultName());
     }
@@ -81,7 +87,7 @@ final class RuntimeAdmin implements ElectionAdmin {
     Overview.Name read(String name) throws LeaseException {
       Overview.Name found = participant.leaders().read(name);
       return (isUnused(name) || isOnDemand(name)) && found.holder() == null
-          ? new Overview.Name(name, null, true, false, false)
+          ? new Overview.Name(name, null, !hasKeys(name), false, false)
           : found;
     }
 
@@ -89,7 +95,11 @@ final class RuntimeAdmin implements ElectionAdmin {
       try {
         if (isOnDemand(name) && read(name).holder() == null) {
           throw new AdminException(
-              Kind.REFUSED, name + " is held on demand, and is free at present");
+              Kind.REFUSED,
+              name
+                  + (hasKeys(name)
+                      ? " has a lock for each key, so it cannot be transferred"
+                      : " is held on demand, and is free at present"));
         } else if (isUnused(name) && read(name).holder() == null) {
           throw new AdminException(
               Kind.REFUSED,
@@ -154,6 +164,16 @@ final class RuntimeAdmin implements ElectionAdmin {
   @Override
   public boolean isOnDemand(String election) {
     return require(running.get()).isOnDemand(election);
+  }
+
+  @Override
+  public boolean hasKeys(String lock) {
+    return require(running.get()).hasKeys(lock);
+  }
+
+  @Override
+  public Optional<Overview.LockCalls> callsOf(String lock) {
+    return require(running.get()).meters().callsOf(lock);
   }
 
   @Override

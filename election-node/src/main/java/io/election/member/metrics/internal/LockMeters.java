@@ -1,6 +1,8 @@
 package io.election.member.metrics.internal;
 
 import io.election.api.NotLeaderException.Reason;
+import io.election.api.admin.Overview.LockCalls;
+import io.election.api.internal.FenceRollbacks;
 import io.election.api.internal.KeyedNames;
 import io.election.api.internal.LockMeter;
 import io.election.api.log.QueuedLogger;
@@ -31,11 +33,10 @@ public final class LockMeters implements LockMeter {
   private static final int MOST_NAMES_FROM_CODE = 10;
   private static final int MOST_LOCKS_WITH_KEYS = 100;
 
+  private static final LockCalls NO_CALLS = new LockCalls(0, 0, Duration.ZERO);
+
   private static final String HELD = "held";
   private static final String ACQUIRED = "acquired";
-
-  /** The direct calls of one lock on this replica, since its start. */
-  public record Calls(long count, long busy, Duration longestWait) {}
 
   private final Predicate<String> isAnnotated;
   private final Map<String, OfTag> tags = new ConcurrentHashMap<>();
@@ -50,16 +51,19 @@ public final class LockMeters implements LockMeter {
     this.isAnnotated = isAnnotated;
   }
 
-  /** Records the timers from now on, unless these are no metrics. */
+  /** Records the timers and the rollbacks of fences from now on, unless these are no metrics. */
   public void showIn(Instruments.Factory metrics) {
     if (!metrics.equals(Instruments.Factory.NONE)) {
       registry = metrics;
+      metrics.showFenceRefusals(FenceRollbacks::count);
     }
   }
 
   /** Returns the calls of a lock, with those of its keys; empty if it has no tag. */
-  public Optional<Calls> callsOf(String lock) {
-    return Optional.ofNullable(tags.get(lock)).map(OfTag::calls);
+  public Optional<LockCalls> callsOf(String lock) {
+    return Optional.ofNullable(tags.get(lock))
+        .map(OfTag::calls)
+        .or(() -> isAnnotated.test(lock) ? Optional.of(NO_CALLS) : Optional.empty());
   }
 
   @Override
@@ -114,8 +118,8 @@ public final class LockMeters implements LockMeter {
       this.lock = lock;
     }
 
-    Calls calls() {
-      return new Calls(count.sum(), busy.sum(), Duration.ofNanos(longestWaitNanos.get()));
+    LockCalls calls() {
+      return new LockCalls(count.sum(), busy.sum(), Duration.ofNanos(longestWaitNanos.get()));
     }
 
     void record(String timer, long nanos) {

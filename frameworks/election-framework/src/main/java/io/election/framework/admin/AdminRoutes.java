@@ -88,16 +88,7 @@ public final class AdminRoutes {
         Overview overview = admin.overview();
         summaries.refresh(overview.jobs(), System.nanoTime());
         Answer answer =
-            Answer.of(
-                OverviewJson.of(
-                    overview,
-                    admin.usesDefaultElection(),
-                    admin::isOnDemand,
-                    admin.members(),
-                    summaries,
-                    admin.retiredJobs(),
-                    changeHint,
-                    Instant.now()));
+            Answer.of(OverviewJson.of(overview, admin, summaries, changeHint, Instant.now()));
         cached = new Cached(answer, System.nanoTime(), done);
       }
       return cached.answer();

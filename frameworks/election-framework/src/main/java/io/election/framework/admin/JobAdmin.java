@@ -41,6 +41,7 @@ public final class JobAdmin {
   private static final int MOST_TRIES = 10;
   private static final String NO_STORE =
       "runs without a record, so it cannot be controlled; see election.schedule.store";
+  private static final String STORE_FAILS = "the job store fails: ";
   private static final String NO_RECORD = "has no record until a replica that has the job leads";
 
   private final @Nullable JobStore store;
@@ -89,7 +90,7 @@ public final class JobAdmin {
         }
       }
     } catch (LeaseException failure) {
-      problems.accept("the job store fails: " + failure.getMessage());
+      problems.accept(STORE_FAILS + failure.getMessage());
       ifMissing = "cannot be shown, since the job store fails";
     }
     List<Overview.Job> jobs = new ArrayList<>();
@@ -99,12 +100,19 @@ public final class JobAdmin {
     return jobs;
   }
 
+  /** Returns whether a job of an overview may have a record that could not be read. */
+  static boolean isUnread(Overview.Job job, Overview overview) {
+    return job.record() == null
+        && !NO_STORE.equals(job.problem())
+        && overview.problems().stream().anyMatch(problem -> problem.startsWith(STORE_FAILS));
+  }
+
   /** Returns one job, also a retired one. */
   public Optional<Overview.Job> find(String id) {
     try {
       return isKnown(id) ? Optional.of(describe(id, entry(id), NO_RECORD)) : Optional.empty();
     } catch (LeaseException failure) {
-      throw new AdminException(Kind.UNAVAILABLE, "the job store fails: " + failure.getMessage());
+      throw new AdminException(Kind.UNAVAILABLE, STORE_FAILS + failure.getMessage());
     }
   }
 

@@ -3,6 +3,7 @@ package io.election.framework.admin;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Leader;
 import io.election.api.Version;
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
 import io.election.api.json.JsonValue;
 import io.election.api.lease.JobHistory;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes an {@link Overview}. The names are promised to scripts. */
@@ -23,24 +23,26 @@ final class OverviewJson {
 
   static JsonValue of(
       Overview overview,
-      boolean usesDefault,
-      Predicate<String> isOnDemand,
-      List<MemberStatus> members,
+      ElectionAdmin admin,
       JobSummaries summaries,
-      int retiredJobs,
       @Nullable String changeHint,
       Instant now) {
+    boolean usesDefault = admin.usesDefaultElection();
     List<JsonValue> elections =
         overview.elections().stream()
             .map(
                 each ->
                     election(
-                        each,
-                        usesDefault || !each.name().equals(overview.application()),
-                        isOnDemand.test(each.name())))
+                        each, usesDefault || !each.name().equals(overview.application()), admin))
             .toList();
     List<JsonValue> jobs =
-        overview.jobs().stream().map(each -> job(each).with(summaries.of(each, now))).toList();
+        overview.jobs().stream()
+            .map(
+                each ->
+                    job(each)
+                        .with(summaries.of(each, now))
+                        .with(JsonValue.object("recordUnknown", JobAdmin.isUnread(each, overview))))
+            .toList();
     return JsonValue.object(
         "application",
         overview.application(),
@@ -63,18 +65,19 @@ final class OverviewJson {
         "elections",
         elections,
         "members",
-        members.stream().map(OverviewJson::member).toList(),
+        admin.members().stream().map(OverviewJson::member).toList(),
         "partitions",
         overview.partitions().stream().map(OverviewJson::group).toList(),
         "historyNote",
         summaries.note(),
         "retiredJobs",
-        retiredJobs,
+        admin.retiredJobs(),
         "jobs",
         jobs);
   }
 
-  private static JsonValue election(Overview.Name election, boolean isInUse, boolean isOnDemand) {
+  private static JsonValue election(Overview.Name election, boolean isInUse, ElectionAdmin admin) {
+    boolean isOnDemand = admin.isOnDemand(election.name());
     Leader holder = election.holder();
     String ifNotHeld = election.isKnown() ? "FREE" : "UNKNOWN";
     return JsonValue.object(
@@ -93,7 +96,18 @@ final class OverviewJson {
         "inUse",
         isInUse,
         "onDemand",
-        isOnDemand);
+        isOnDemand,
+        "hasKeys",
+        admin.hasKeys(election.name()),
+        "calls",
+        isOnDemand ? admin.callsOf(election.name()).map(OverviewJson::calls).orElse(null) : null);
+  }
+
+  private static JsonValue calls(Overview.LockCalls calls) {
+    return JsonValue.object(
+        "count", calls.count(),
+        "busy", calls.busy(),
+        "longestWaitMs", calls.longestWait().toMillis());
   }
 
   private static JsonValue member(MemberStatus member) {

@@ -122,6 +122,16 @@ class ReleasedOverviewTest {
     }
 
     @Override
+    public boolean isOnDemand(String election) {
+      return true;
+    }
+
+    @Override
+    public Optional<Overview.LockCalls> callsOf(String lock) {
+      return Optional.of(new Overview.LockCalls(2, 1, SECOND));
+    }
+
+    @Override
     public Set<String> declaredJobs() {
       return Set.of("failed");
     }

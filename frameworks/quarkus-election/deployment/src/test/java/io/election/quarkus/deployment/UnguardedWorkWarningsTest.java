@@ -7,9 +7,12 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.log.LogQueue;
 import io.election.test.FakeElection;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.ManagedContext;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.mutiny.Multi;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -35,6 +38,7 @@ class UnguardedWorkWarningsTest {
 
   @Inject TestElection election;
   @Inject Sales sales;
+  @Inject Basket basket;
 
   @Singleton
   static class TestElection extends FakeElection {}
@@ -75,12 +79,21 @@ class UnguardedWorkWarningsTest {
     }
   }
 
+  @RequestScoped
+  static class Basket {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    Multi<Integer> items() {
+      return Multi.createFrom().items(1, 2);
+    }
+  }
+
   private static void assertWarnings(List<LogRecord> log) {
     assertThat(log.stream().map(LogRecord::getMessage))
         .satisfiesExactly(
             line -> assertThat(line).contains("TextLedger.erase() overrides a @Fenced method"),
             line -> assertThat(line).contains("TextLedger.write() overrides a @Fenced method"),
-            line -> assertThat(line).contains("report() returns a Multi", "the leader's lease"));
+            line -> assertThat(line).contains("report() returns a Multi", "the leader's lease"),
+            line -> assertThat(line).contains("Basket.items() returns a Multi"));
   }
 
   @Test
@@ -89,6 +102,13 @@ class UnguardedWorkWarningsTest {
 
     for (int call = 0; call < 2; call++) {
       assertThat(sales.report().subscribe().asIterable()).containsExactly(1, 2);
+    }
+    ManagedContext requests = Arc.container().requestContext();
+    for (int request = 0; request < 2; request++) {
+      // The test itself runs in a request.
+      requests.terminate();
+      requests.activate();
+      assertThat(basket.items().subscribe().asIterable()).containsExactly(1, 2);
     }
     assertThat(LogQueue.shared().flush(Duration.ofMinutes(1))).isTrue();
   }

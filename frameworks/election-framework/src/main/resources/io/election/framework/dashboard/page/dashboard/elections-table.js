@@ -1,5 +1,5 @@
 import { writeBreakable } from './elements.js';
-import { shown, write } from './words.js';
+import { duration, shown, verb, write } from './words.js';
 
 const TIME = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' });
 const DAY = new Intl.DateTimeFormat(undefined, { month: 'short', day: 'numeric' });
@@ -59,6 +59,7 @@ class Row {
   #since = this.#cell();
   #waiting = this.#cell();
   #kind = document.createElement('span');
+  #calls = document.createElement('div');
   #name = document.createElement('span');
   #address = document.createElement('span');
   #actions = this.#cell();
@@ -70,9 +71,10 @@ class Row {
     const head = document.createElement('th');
     head.scope = 'row';
     writeName(head.appendChild(document.createElement('span')), shown(name));
-    head.append(' ', this.#kind);
+    head.append(' ', this.#kind, this.#calls);
     this.element.prepend(head);
     this.#kind.className = 'kind';
+    this.#calls.className = 'calls muted';
     this.#address.className = 'muted';
     this.#leader.append(this.#name, ' ', this.#address);
     this.#release = this.#button('Release', `Release ${shown(name)}`, onRelease);
@@ -89,11 +91,11 @@ class Row {
   }
 
   show(election, isStale) {
-    const { state, holder, token, since = null, waiting = '–', mayRelease = true, mayTransfer = false } = election;
+    const { holder, token, since = null, waiting = '–', mayRelease = true, mayTransfer = false } = election;
     this.#election = election;
     write(this.#kind, election.onDemand ? 'lock' : '');
-    const free = election.onDemand ? 'free' : 'nobody';
-    writeName(this.#name, holder === null ? (state === 'UNKNOWN' ? 'not known yet' : free) : shown(holder.name));
+    write(this.#calls, election.calls ? callsInWords(election.calls) : '');
+    writeName(this.#name, holder === null ? withoutHolder(election) : shown(holder.name));
     write(this.#address, holder?.address ?? '');
     write(this.#token, token ?? '–');
     write(this.#since, since === null ? '–' : time(new Date(since)));
@@ -106,6 +108,18 @@ class Row {
   #cell() {
     return this.element.appendChild(document.createElement('td'));
   }
+}
+
+function withoutHolder({ state, onDemand, hasKeys }) {
+  if (hasKeys) {
+    return 'one holder per key';
+  }
+  return state === 'UNKNOWN' ? 'not known yet' : onDemand ? 'free' : 'nobody';
+}
+
+function callsInWords({ count, busy, longestWaitMs }) {
+  const calls = `${count.toLocaleString('en')}\u00a0${verb(count, 'call', 'calls')} on this replica`;
+  return count === 0 ? calls : `${calls}, ${busy.toLocaleString('en')}\u00a0busy, longest\u00a0wait\u00a0${duration(longestWaitMs)}`;
 }
 
 function writeName(element, name) {

@@ -34,9 +34,12 @@ export class JobFilter {
   apply(jobs) {
     const words = this.#input.value.toLowerCase().split(/\s+/);
     const found = jobs.filter(({ id, result, failureDetail }) => words.every((word) => `${id} ${result?.error ?? ''} ${failureDetail ?? ''}`.toLowerCase().includes(word)));
+    // A record that cannot be read may hide any trouble.
+    const isIncomplete = found.some(({ recordUnknown }) => recordUnknown);
     for (const { trouble, button } of this.#choices) {
       const count = trouble ? countOf(found, trouble) : found.length;
-      write(button, `${trouble?.name ?? 'All'} ${count}`);
+      const atLeast = count === 0 ? 'unknown' : `${count}+`;
+      write(button, `${trouble?.name ?? 'All'} ${trouble && isIncomplete ? atLeast : count}`);
       button.dataset.tone = trouble && count > 0 ? trouble.tone : 'plain';
       button.ariaPressed = String(trouble === this.#chosen);
     }

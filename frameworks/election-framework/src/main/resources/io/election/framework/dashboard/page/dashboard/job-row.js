@@ -92,12 +92,13 @@ function relative(instant, now) {
 }
 
 /** The tone and name of each state that applies, the most important first. */
-function states({ troubles, recorded, running, runRequested, forgotten, paused, hasRecovered, result }) {
+function states({ troubles, recorded, recordUnknown, running, runRequested, forgotten, paused, hasRecovered, result }) {
   const all = [
     ...troubles,
     forgotten && { tone: 'plain', name: paused ? 'Forgotten, paused' : 'Forgotten' },
     running && (running.alive === false ? { tone: 'bad', name: 'Run lost' } : { tone: 'good', name: 'Running' }),
     runRequested && { tone: 'wait', name: 'Run requested' },
+    recordUnknown && { tone: 'plain', name: 'Record unknown' },
   ].filter(Boolean);
   if (all.length > 0) {
     return all;
