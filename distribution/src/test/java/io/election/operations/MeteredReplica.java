@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * A client of a cluster that serves its metrics. Its elections and partitions are real. The meters
- * of its job get invented values, so that every panel has something to show.
+ * of its job and its lock get invented values, so that every panel has something to show.
  */
 final class MeteredReplica {
 
@@ -56,6 +56,8 @@ final class MeteredReplica {
         call -> {
           meters.showDuration("report").accept(Duration.ofSeconds(2));
           meters.showLateness("report").accept(Duration.ofSeconds(1));
+          meters.showLockWait("stock", "acquired").accept(Duration.ofMillis(5));
+          meters.showLockWait("stock", "busy").accept(Duration.ofSeconds(1));
           byte[] text = registry.scrape().getBytes(StandardCharsets.UTF_8);
           call.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
           call.sendResponseHeaders(200, text.length);

@@ -62,6 +62,8 @@ class PrometheusRulesIT {
           "election_schedule_missed_total",
           "election_schedule_lateness_seconds_(count|sum|max)",
           "election_schedule_duration_seconds_(count|sum|max)",
+          "election_lock_wait_seconds_count",
+          "election_fence_refused_total",
           "up");
 
   private static final Pattern METRIC_IN_EXPRESSION = Pattern.compile("\\b(election_\\w+|up)\\b");
