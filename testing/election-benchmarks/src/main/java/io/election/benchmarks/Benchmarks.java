@@ -24,7 +24,8 @@ public final class Benchmarks {
         job-costs    statements for idle jobs, and writes for a run
         many-jobs    empty jobs that are due together, beside db-scheduler and Quartz
         busy-jobs    jobs of 50 ms on a distant database, beside db-scheduler
-        calls        direct calls on free and busy names, beside ShedLock
+        calls        direct calls on free and busy names, beside ShedLock; with --beside
+                     CHECKOUT, a free lock with meters beside that version
         locks        the cost of a lock on each engine, beside Curator and an advisory lock
         keys         new keys and a hot key, beside JdbcLockRegistry, ShedLock and an advisory lock
       BENCHMARK --help lists its options with their defaults.
@@ -62,7 +63,13 @@ public final class Benchmarks {
         case "job-costs" -> new JobCostsBenchmark(options).run();
         case "many-jobs" -> new ManyJobsBenchmark(options).run();
         case "busy-jobs" -> new BusyJobsBenchmark(options).run();
-        case "calls" -> new CallsBenchmark(options).run();
+        case "calls" -> {
+          if (options.has("--beside")) {
+            new MetersBenchmark(options).run();
+          } else {
+            new CallsBenchmark(options).run();
+          }
+        }
         case "locks" -> new LocksBenchmark(options).run();
         case "keys" -> new KeysBenchmark(options).run();
         default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
