@@ -12,7 +12,9 @@ import io.election.framework.calls.internal.GuardWarnings;
 import io.election.framework.calls.internal.KeyRules;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
+import io.election.framework.internal.KeyMark;
 import io.election.framework.jobs.JobDeclaration;
+import jakarta.decorator.Decorator;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
 import jakarta.enterprise.context.Initialized;
@@ -62,7 +64,10 @@ final class CdiRules {
           .ifPresent(problems::add);
     }
     Class<?> bean = type.getJavaClass();
-    problems.addAll(KeyRules.unguardedMarks(bean, uses.stream().map(GuardedUse::method).toList()));
+    problems.addAll(
+        KeyRules.unguardedMarks(
+            bean,
+            Stream.concat(uses.stream().map(GuardedUse::method), keyedByDelegate(type)).toList()));
     supertypes(bean)
         .flatMap(CdiRules::annotatedMethods)
         .filter(method -> Modifier.isAbstract(method.getModifiers()) || method.isDefault())
@@ -97,6 +102,15 @@ final class CdiRules {
         .map(method -> ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method)).reason())
         .forEach(problems::add);
     return problems;
+  }
+
+  /** A mark on a decorated interface is for the decorated bean, which has a check of its own. */
+  private static Stream<Method> keyedByDelegate(AnnotatedType<?> type) {
+    return type.isAnnotationPresent(Decorator.class)
+        ? KeyMark.allOf(type.getJavaClass()).stream()
+            .map(KeyMark::method)
+            .filter(method -> method.getDeclaringClass().isInterface())
+        : Stream.empty();
   }
 
   /** Returns a warning for each method that overrides a guarded one, and has no guard itself. */
