@@ -68,12 +68,14 @@ public record MethodKey(int index, List<Method> getters) {
     return getter;
   }
 
+  /** Kotlin appends a hyphen and a hash to the getter of a value class, which returns its value. */
   private static boolean isGetter(Method method, String property) {
     return !property.isEmpty()
         && method.getParameterCount() == 0
         && !Modifier.isStatic(method.getModifiers())
         && method
             .getName()
+            .replaceFirst("-.*", "")
             .equals(
                 "get" + property.substring(0, 1).toUpperCase(Locale.ROOT) + property.substring(1));
   }
