@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.internal.GuardDeclaration;
+import io.election.framework.internal.KeyMark;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.CannotLoadBeanClassException;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -95,13 +97,26 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     List<GuardDeclaration> ofLaterBeans = new ArrayList<>();
     // Lazy beans, prototypes and scoped beans are checked by their declared types.
     for (String name : beans.getBeanDefinitionNames()) {
-      if (!beans.containsSingleton(name) && !beans.getBeanDefinition(name).isAbstract()) {
+      if ((!beans.containsSingleton(name) && !beans.getBeanDefinition(name).isAbstract())
+          || makesKeyedProduct(name)) {
         ofLaterBeans.addAll(usesOfDeclaredType(name));
       }
     }
     ForeseenWork work = new ForeseenWork(beans);
     work.quartzJobs().forEach(job -> ofLaterBeans.addAll(methods.of(job).values()));
     work.enterElections(uses, ofLaterBeans);
+  }
+
+  /**
+   * A repository of Spring Data is such a product. One without keys is checked at its first call,
+   * since released applications start without that check.
+   */
+  private boolean makesKeyedProduct(String name) {
+    Class<?> product =
+        beans.getSingleton(name) instanceof FactoryBean<?> ? beans.getType(name, false) : null;
+    return product != null
+        && !GuardedMethods.isOfLibrary(product)
+        && !KeyMark.allOf(product).isEmpty();
   }
 
   private List<GuardDeclaration> usesOfDeclaredType(String name) {

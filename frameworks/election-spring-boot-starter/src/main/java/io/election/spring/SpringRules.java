@@ -3,6 +3,7 @@ package io.election.spring;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.internal.GuardAnnotation;
+import io.election.framework.internal.KeyMark;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -210,7 +211,10 @@ final class SpringRules {
 
   /** The check for calls past the proxy cannot follow a coroutine, so only jobs may suspend. */
   private static Optional<String> whyNotSuspending(Class<?> bean, Method method) {
-    if (!GuardedMethods.isJob(method)) {
+    if (!KeyMark.of(bean, method).isEmpty()) {
+      // The rules of keys refuse it, and a Mono would be no remedy.
+      return Optional.empty();
+    } else if (!GuardedMethods.isJob(method)) {
       return Optional.of(
           "it is a suspending function without @Scheduled; let it block, or return a Mono");
     } else if (of(bean, method).equals(ASYNC)
