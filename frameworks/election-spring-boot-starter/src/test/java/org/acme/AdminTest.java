@@ -3,11 +3,16 @@ package org.acme;
 import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.Exclusive;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.api.LockKey;
+import io.election.api.LockNames;
+import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
 import io.election.api.json.JsonValue;
@@ -25,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -237,6 +243,55 @@ class AdminTest {
                 || (action.equals("release") && worker.election().isLeader()));
     assertThat(next.first("elections").get("token")).isNotEqualTo(token);
     next.awaitOutcome("SUCCEEDED");
+  }
+
+  static class Accounts {
+    @Exclusive("account")
+    @WaitAtMost("1ms")
+    void deposit(@LockKey String owner, Runnable work) {
+      work.run();
+    }
+  }
+
+  private Replica bank(String name) {
+    return new Replica(
+        contexts.start(
+            List.of(Contexts.Real.class, Database.class, Accounts.class),
+            "url=" + url,
+            "election.engine=jdbc",
+            "election.client.name=" + name,
+            "election.client.ttl=3s",
+            "election.drain-timeout=100ms"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"42, true", "ada@example.org, false"})
+  void keyIsReleasedByTheNameInItsRefusal(String owner, boolean asksHolder) {
+    Replica holder = bank("holder");
+    Replica other = bank("other");
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    Runnable hang =
+        () -> {
+          begun.complete(null);
+          while (!Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+          }
+        };
+    Thread call = new Thread(() -> holder.context.getBean(Accounts.class).deposit(owner, hang));
+    call.start();
+    await("it holds the key", begun::isDone);
+    Accounts accounts = other.context.getBean(Accounts.class);
+    String refusal = catchThrowable(() -> accounts.deposit(owner, () -> {})).getMessage();
+    String name = refusal.replaceFirst(".*?(election-key/\\S+).*", "$1");
+    Replica asked = asksHolder ? holder : other;
+    assertThat(asked.act("release", LockNames.of("account", "free"), "")).isEqualTo(409);
+    assertThat(asked.act("release", LockNames.of("unknown", owner), "")).isEqualTo(404);
+
+    assertThat(asked.act("release", name, "")).isEqualTo(200);
+
+    await("the call is interrupted", () -> !call.isAlive());
+    Elections elections = other.context.getBean(Elections.class);
+    assertThat(elections.runExclusively(name, Contexts.PATIENCE, () -> {})).isTrue();
   }
 
   @Test
