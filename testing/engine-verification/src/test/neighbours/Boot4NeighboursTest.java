@@ -1,9 +1,11 @@
 package org.acme;
 
+import static io.election.layers.calls.NeighbourTable.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.election.api.Exclusive;
+import io.election.api.LockKey;
 import io.election.layers.calls.Body;
 import io.election.layers.calls.NeighbourTable;
 import java.util.List;
@@ -34,6 +36,12 @@ class Boot4NeighboursTest {
     @Exclusive("retryable")
     @Retryable(delay = 10)
     public void retryable(Body body) {
+      body.failOnce();
+    }
+
+    @Exclusive("account")
+    @Retryable(delay = 10)
+    public void retryableWithKey(@LockKey long id, Body body) {
       body.failOnce();
     }
 
@@ -83,6 +91,7 @@ class Boot4NeighboursTest {
     NeighbourTable table =
         new NeighbourTable()
             .blocks("@Retryable", "retryable", shop::retryable)
+            .blocksKey("@Retryable", "account", body -> shop.retryableWithKey(KEY, body))
             .blocks("@ConcurrencyLimit on a method", "limit", shop::limited)
             .warns("@ConcurrencyLimit on a class", "SharedLimit.restock()", "move that annotation");
 

@@ -1,5 +1,7 @@
 package org.acme;
 
+import static io.election.layers.calls.NeighbourTable.KEY;
+
 import io.election.layers.calls.NeighbourTable;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,6 +50,27 @@ class KotlinNeighboursTest {
   }
 
   @Test
+  void eachFormOfKeyTakesTheLockThatJavaNames(CapturedOutput output) {
+    ApplicationContext context = start(List.of(KotlinAccounts.class));
+    KotlinAccounts accounts = context.getBean(KotlinAccounts.class);
+    KotlinTeller teller = new KotlinTeller(accounts);
+    NeighbourTable table =
+        new NeighbourTable()
+            .blocksKey("a property of a data class", "kotlin-property", teller::pay)
+            .blocksKey("a value class as a property", "kotlin-value-property", teller::receive)
+            .blocksKey("a value class", "kotlin-value", teller::deposit)
+            .blocksKey("a value class of a text", "kotlin-text-value", teller::transfer)
+            .blocksKey("a nullable value class", "kotlin-boxed-value", teller::close)
+            .blocksKey("a default argument", "kotlin-default", teller::audit)
+            .blocksKey("an interface's mark", "kotlin-mark", body -> accounts.charge(KEY, body))
+            .blocksKey(
+                "a default method", "kotlin-default-method", body -> accounts.refund(KEY, body));
+
+    table.assertBodiesNeverOverlap(SpringNeighboursTest.callers(context));
+    table.assertWarnings(SpringNeighboursTest.warnings(output));
+  }
+
+  @Test
   void doubtfulCallsGetAWarning(CapturedOutput output) {
     start(List.of(LambdaOfHolder.class, HelperOfHolder.class, OfALeader.class));
 
@@ -75,6 +98,9 @@ class KotlinNeighboursTest {
       table.refuses(bean.getSimpleName(), bean.getName() + ".sell()", "annotate the caller", bean);
     }
 
-    table.assertRefusals(beans -> SpringNeighboursTest.refusal(() -> start(beans)));
+    table
+        .refuses("suspend with a key", "WithKey.deposit()", "blocking", SuspendingWithKey.class)
+        .refuses("another key", "ByDefault.deposit()", "another bean", OtherKeyByDefault.class)
+        .assertRefusals(beans -> SpringNeighboursTest.refusal(() -> start(beans)));
   }
 }

@@ -2,6 +2,8 @@ package org.acme
 
 import io.election.api.Exclusive
 import io.election.api.LeaderOnly
+import io.election.api.LockKey
+import io.election.layers.calls.NeighbourTable.KEY
 import java.util.Optional
 import kotlin.concurrent.thread
 import kotlinx.coroutines.delay
@@ -67,6 +69,58 @@ class KotlinCustomer(private val shop: KotlinShop) {
     fun order(body: Runnable) = thread { shop.apply { sell(body) } }.join()
 }
 
+@JvmInline value class AccountId(val value: Long)
+
+@JvmInline value class Iban(val text: String)
+
+data class Payment(val note: String, val account: Long, val payee: AccountId)
+
+interface KotlinTill {
+    fun charge(@LockKey account: Long, body: Runnable)
+
+    @Exclusive("kotlin-default-method")
+    fun refund(@LockKey account: Long, body: Runnable) = body.run()
+}
+
+@Component
+class KotlinAccounts : KotlinTill {
+    @Exclusive("kotlin-property")
+    fun pay(@LockKey("account") payment: Payment, body: Runnable) = body.run()
+
+    @Exclusive("kotlin-value-property")
+    fun receive(@LockKey("payee") payment: Payment, body: Runnable) = body.run()
+
+    @Exclusive("kotlin-value")
+    fun deposit(@LockKey id: AccountId, body: Runnable) = body.run()
+
+    @Exclusive("kotlin-text-value")
+    fun transfer(@LockKey iban: Iban, body: Runnable) = body.run()
+
+    @Exclusive("kotlin-boxed-value")
+    fun close(@LockKey("value") id: AccountId?, body: Runnable) = body.run()
+
+    @Exclusive("kotlin-default")
+    fun audit(body: Runnable, @LockKey id: Long = KEY) = body.run()
+
+    @Exclusive("kotlin-mark")
+    override fun charge(account: Long, body: Runnable) = body.run()
+}
+
+/** Java can neither pass a value class nor leave out an argument. */
+class KotlinTeller(private val accounts: KotlinAccounts) {
+    fun pay(body: Runnable) = accounts.pay(Payment("", KEY, AccountId(1)), body)
+
+    fun receive(body: Runnable) = accounts.receive(Payment("", 1, AccountId(KEY)), body)
+
+    fun deposit(body: Runnable) = accounts.deposit(AccountId(KEY), body)
+
+    fun transfer(body: Runnable) = accounts.transfer(Iban("$KEY"), body)
+
+    fun close(body: Runnable) = accounts.close(AccountId(KEY), body)
+
+    fun audit(body: Runnable) = accounts.audit(body)
+}
+
 // These beans get a warning.
 
 @Component
@@ -92,6 +146,21 @@ class OfALeader {
 }
 
 // These beans fail the start.
+
+@Component
+class SuspendingWithKey {
+    @Exclusive("kotlin-account")
+    suspend fun deposit(@LockKey id: Long) = delay(1)
+}
+
+@Component
+class OtherKeyByDefault {
+    @Exclusive("kotlin-account")
+    fun deposit(@LockKey id: Long, amount: Int = 1) {}
+
+    @Exclusive("kotlin-account")
+    fun transfer(@LockKey from: Long, to: Long) = deposit(to)
+}
 
 @Component
 class WithDefault : KotlinShop() {

@@ -1,10 +1,13 @@
 package org.acme;
 
+import static io.election.layers.calls.NeighbourTable.KEY;
 import static io.election.layers.calls.NeighbourTable.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Exclusive;
+import io.election.api.Fenced;
 import io.election.api.LeaderCall;
+import io.election.api.LockKey;
 import io.election.layers.calls.Body;
 import io.election.layers.calls.NeighbourTable;
 import io.github.resilience4j.bulkhead.annotation.Bulkhead;
@@ -24,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
@@ -31,6 +35,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ComponentScan.Filter;
+import org.springframework.context.annotation.FilterType;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.jdbc.repository.config.EnableJdbcRepositories;
@@ -41,8 +47,10 @@ import org.springframework.retry.annotation.Recover;
 import org.springframework.retry.annotation.Retryable;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
@@ -57,7 +65,9 @@ class LibraryNeighboursTest {
 
   @EnableAutoConfiguration
   @EnableRetry
-  @EnableJdbcRepositories(considerNestedRepositories = true)
+  @EnableJdbcRepositories(
+      considerNestedRepositories = true,
+      includeFilters = @Filter(type = FilterType.ASSIGNABLE_TYPE, classes = Items.class))
   @Import({Shop.class, Customer.class, Endpoints.class})
   static class Application {}
 
@@ -69,9 +79,30 @@ class LibraryNeighboursTest {
     default void sell(Body body) {
       body.run();
     }
+
+    @Exclusive("account-repository")
+    @Fenced
+    @Transactional
+    default void reserve(@LockKey("id") Item item, Body body) {
+      body.run();
+    }
   }
 
   public static class Shop {
+    @Exclusive("account-retryable")
+    @Retryable(backoff = @Backoff(10))
+    @Fenced
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void retryableWithKey(@LockKey long id, Body body) {
+      body.failOnce();
+    }
+
+    @Exclusive("account-retry")
+    @Retry(name = "retry")
+    public void retryWithKey(@LockKey long id, Body body) {
+      body.failOnce();
+    }
+
     @Exclusive("retryable")
     @Retryable(backoff = @Backoff(10))
     @Transactional
@@ -190,6 +221,12 @@ class LibraryNeighboursTest {
       BODIES.get(body).run();
     }
 
+    @Exclusive("account-endpoint")
+    @GetMapping("/accounts/{id}")
+    public void account(@LockKey @PathVariable("id") long id, @RequestParam("body") String body) {
+      BODIES.get(body).run();
+    }
+
     @Exclusive("future")
     @GetMapping("/future")
     public CompletableFuture<Void> future(@RequestParam("body") String body) {
@@ -244,6 +281,13 @@ class LibraryNeighboursTest {
               .excludes("an endpoint with a future", body -> get(server + "/future", body))
               .excludes("an endpoint with a Mono", body -> get(server + "/mono", body))
               .excludes("a Callable that calls a lock", body -> get(server + "/task", body))
+              .blocksKey("@Retryable", "account-retryable", body -> shop.retryableWithKey(KEY, body))
+              .blocksKey("@Retry", "account-retry", body -> shop.retryWithKey(KEY, body))
+              .blocksKey(
+                  "a default method of a repository",
+                  "account-repository",
+                  body -> context.getBean(Items.class).reserve(new Item(KEY), body))
+              .excludes("an endpoint with a key", body -> get(server + "/accounts/1", body))
               .warns("@TimeLimiter with a thread pool", "Shop.timedOnPool()", "on a caller")
               .warns("@TimeLimiter with a future", "Shop.timed()", "on a caller");
 
@@ -287,6 +331,82 @@ class LibraryNeighboursTest {
 
     assertThat(Contexts.logged(output, "APPLICATION FAILED TO START")).hasSize(1);
     assertThat(output).contains("fires more than once a second").doesNotContain("\tat ");
+  }
+
+  public interface RefusedItems extends CrudRepository<Item, Long> {
+    @Exclusive("item")
+    default void move(@LockKey long from, @LockKey long to) {}
+
+    default void count(@LockKey long id) {}
+
+    @Exclusive("items")
+    default Stream<Item> stream() {
+      return Stream.empty();
+    }
+  }
+
+  @EnableAutoConfiguration
+  @EnableJdbcRepositories(
+      considerNestedRepositories = true,
+      includeFilters = @Filter(type = FilterType.ASSIGNABLE_TYPE, classes = RefusedItems.class))
+  static class WithRefusedItems {
+    WithRefusedItems(RefusedItems items) {}
+  }
+
+  @EnableAutoConfiguration
+  @EnableJdbcRepositories(
+      considerNestedRepositories = true,
+      includeFilters = @Filter(type = FilterType.ASSIGNABLE_TYPE, classes = Items.class))
+  static class WithoutKey {
+    WithoutKey(Items items) {}
+
+    @Exclusive("account-repository")
+    public void reserveAll() {}
+  }
+
+  public interface SelfCallingItems extends CrudRepository<Item, Long> {
+    @Exclusive("item")
+    default void reserve(@LockKey long id) {}
+
+    default void reserveFirst() {
+      reserve(1);
+    }
+  }
+
+  @EnableAutoConfiguration
+  @EnableJdbcRepositories(
+      considerNestedRepositories = true,
+      includeFilters = @Filter(type = FilterType.ASSIGNABLE_TYPE, classes = SelfCallingItems.class))
+  static class WithSelfCall {
+    WithSelfCall(SelfCallingItems items) {}
+  }
+
+  @Test
+  void callOnThisInARepositoryIsRefused() {
+    assertThat(refusal(WithSelfCall.class)).containsOnlyOnce("reserveFirst() calls it");
+  }
+
+  private static String refusal(Class<?> application) {
+    return SpringNeighboursTest.refusal(
+        () ->
+            SpringApplication.run(
+                    application, "--spring.main.web-application-type=none", "--election.engine=jdbc")
+                .close());
+  }
+
+  @Test
+  void lockWithAKeyInARepositoryAndWithoutOneElsewhereIsRefused() {
+    assertThat(refusal(WithoutKey.class)).contains("Items.reserve()", "would not exclude");
+  }
+
+  @Test
+  void refusedMethodOfARepositoryIsListedOnce() {
+    String refusal = refusal(WithRefusedItems.class);
+
+    assertThat(refusal).doesNotContain("$Proxy");
+    for (String method : List.of("move", "count", "stream")) {
+      assertThat(refusal).containsOnlyOnce("RefusedItems." + method + "()");
+    }
   }
 
   private void get(String url, Body body) throws Exception {

@@ -1,5 +1,6 @@
 package org.acme;
 
+import static io.election.layers.calls.NeighbourTable.KEY;
 import static io.election.layers.calls.NeighbourTable.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +8,7 @@ import io.election.api.Elections;
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.LockKey;
 import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Body;
@@ -43,6 +45,7 @@ import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jboss.weld.environment.se.Weld;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -84,7 +87,76 @@ class CdiNeighboursTest {
         .warns("an override that calls super", "$PlainOverride.sell()", "repeat @Exclusive")
         .excludes("an InterceptionFactory", body -> bean(Stock.class).sell(body))
         .refuses("a producer method", "$Maker.made()", "InterceptionFactory", Maker.class)
-        .warns("a producer field", "$Keeper.kept", "InterceptionFactory");
+        .warns("a producer field", "$Keeper.kept", "InterceptionFactory")
+        .blocksKey("@Retry", "account-retry", body -> bean(Accounts.class).retried(KEY, body))
+        .blocksKey(
+            "@Fallback", "account-fallback", body -> bean(Accounts.class).withFallback(KEY, body))
+        .excludes(
+            "@Timeout, with a key",
+            TimeoutException.class,
+            body -> bean(Accounts.class).timed(KEY, body))
+        .blocksKey(
+            "@Observes",
+            "account-observer",
+            body -> container.getBeanManager().getEvent().fire(new Paid(KEY, body)))
+        .blocksKey("a decorator", "account-till", body -> bean(Till.class).charge(KEY, body))
+        .blocksKey(
+            "an InterceptionFactory",
+            "account-product",
+            body -> bean(Stock.class).reserve(KEY, body))
+        .refuses("@Asynchronous, with a key", "$Mailer.send()", "it is asynchronous", Mailer.class)
+        .refuses("a listener with a key", "$Receiver.receive()", "another bean", Receiver.class);
+  }
+
+  record Paid(long account, Body body) {}
+
+  @Singleton
+  static class Accounts {
+    @Exclusive("account-retry")
+    @Retry(jitter = 0)
+    void retried(@LockKey long id, Body body) {
+      body.failOnce();
+    }
+
+    @Exclusive("account-fallback")
+    @Fallback(fallbackMethod = "instead")
+    void withFallback(@LockKey long id, Body body) {
+      body.failOnce();
+    }
+
+    void instead(long id, Body body) {
+      body.run();
+    }
+
+    @Exclusive("account-timeout")
+    @Timeout(50)
+    void timed(@LockKey long id, Body body) {
+      while (!Thread.currentThread().isInterrupted()) {
+        LockSupport.park();
+      }
+      body.run();
+    }
+
+    @Exclusive("account-observer")
+    void observe(@Observes @LockKey("account") Paid event) {
+      event.body().run();
+    }
+  }
+
+  @Singleton
+  static class Mailer {
+    @Exclusive("mail")
+    @Asynchronous
+    Future<Void> send(@LockKey long id) {
+      return CompletableFuture.completedFuture(null);
+    }
+  }
+
+  @Singleton
+  static class Receiver {
+    @Exclusive("account")
+    @Incoming("payments")
+    void receive(@LockKey String account) {}
   }
 
   @Singleton
@@ -188,6 +260,8 @@ class CdiNeighboursTest {
 
   public interface Till {
     void ring(Body body);
+
+    void charge(@LockKey long account, Body body);
   }
 
   @Singleton
@@ -195,6 +269,12 @@ class CdiNeighboursTest {
     @Override
     @Exclusive("till")
     public void ring(Body body) {
+      body.run();
+    }
+
+    @Override
+    @Exclusive("account-till")
+    public void charge(long account, Body body) {
       body.run();
     }
   }
@@ -208,6 +288,11 @@ class CdiNeighboursTest {
     public void ring(Body body) {
       body.run();
       till.ring(body);
+    }
+
+    @Override
+    public void charge(long account, Body body) {
+      till.charge(account, body);
     }
   }
 
@@ -262,6 +347,11 @@ class CdiNeighboursTest {
     public void sell(Body body) {
       body.run();
     }
+
+    @Exclusive("account-product")
+    public void reserve(@LockKey long id, Body body) {
+      body.run();
+    }
   }
 
   static class Shelf {
@@ -302,6 +392,7 @@ class CdiNeighboursTest {
               List.of(
                   JobBackend.class,
                   Shop.class,
+                  Accounts.class,
                   AsynchronousShop.class,
                   LockedTill.class,
                   AuditedTill.class,

@@ -1,5 +1,6 @@
 package org.acme;
 
+import static io.election.layers.calls.NeighbourTable.KEY;
 import static io.election.layers.calls.NeighbourTable.await;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.LockKey;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import io.election.layers.calls.Body;
@@ -294,6 +296,52 @@ class SpringNeighboursTest {
     }
   }
 
+  record Paid(long account, Body body) {}
+
+  record Booked(long account, Body body) {}
+
+  static class Accounts {
+    @Exclusive("account-transaction")
+    @Fenced
+    @Transactional
+    public void beforeCommit(@LockKey long id, Body body) {
+      TransactionSynchronizationManager.registerSynchronization(Shop.workBeforeCommit(body));
+    }
+
+    @Exclusive("account-joined")
+    @Fenced
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void beforeOuterCommit(@LockKey long id, Body body) {
+      TransactionSynchronizationManager.registerSynchronization(Shop.workBeforeCommit(body));
+    }
+
+    @Exclusive("account-new")
+    @Fenced
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void inNewTransaction(@LockKey long id, Body body) {
+      body.run();
+    }
+
+    @Exclusive("account-cache")
+    @Cacheable(cacheNames = "accounts", sync = true)
+    public int cached(Body body, @LockKey long id) {
+      body.run();
+      return 1;
+    }
+
+    @Exclusive("account-listener")
+    @EventListener
+    public void on(@LockKey("account") Paid event) {
+      event.body().run();
+    }
+
+    @Exclusive("account-commit")
+    @TransactionalEventListener
+    public void on(@LockKey("account") Booked event) {
+      event.body().run();
+    }
+  }
+
   static class Base {
     @Exclusive("inherited")
     public void sell(Body body) {
@@ -333,6 +381,11 @@ class SpringNeighboursTest {
   public interface Repository {
     @Exclusive("repository")
     default void sell(Body body) {
+      body.run();
+    }
+
+    @Exclusive("account-repository")
+    default void deposit(@LockKey long id, Body body) {
       body.run();
     }
   }
@@ -459,6 +512,12 @@ class SpringNeighboursTest {
     public void onMessage(Message message) {}
   }
 
+  static class KeyedListener implements MessageListener {
+    @Exclusive("account")
+    @Override
+    public void onMessage(@LockKey("JMSCorrelationID") Message message) {}
+  }
+
   private ApplicationContext start(Class<?>... beans) {
     return contexts.start(
         Stream.concat(Stream.of(Contexts.Real.class, Infrastructure.class), Stream.of(beans))
@@ -472,6 +531,7 @@ class SpringNeighboursTest {
     ApplicationContext context =
         start(
             Shop.class,
+            Accounts.class,
             Inheriting.class,
             Visible.class,
             Overriding.class,
@@ -479,6 +539,7 @@ class SpringNeighboursTest {
             Scoped.class,
             Endpoints.class);
     Shop shop = context.getBean(Shop.class);
+    Accounts accounts = context.getBean(Accounts.class);
     TransactionTemplate outer =
         new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
     NeighbourTable table =
@@ -525,6 +586,26 @@ class SpringNeighboursTest {
             .excludes("a default method of a proxy", context.getBean(Repository.class)::sell)
             .excludes("the class of a @Bean method", context.getBean(Produced.class)::sell)
             .excludes("a scoped proxy", context.getBean(Scoped.class)::sell)
+            .blocksKey(
+                "the commit", "account-transaction", body -> accounts.beforeCommit(KEY, body))
+            .excludes(
+                "the caller's commit, with a key",
+                body -> outer.executeWithoutResult(status -> accounts.beforeOuterCommit(KEY, body)))
+            .blocksKey("REQUIRES_NEW", "account-new", body -> accounts.inNewTransaction(KEY, body))
+            .blocksKey("@Cacheable", "account-cache", body -> accounts.cached(body, KEY))
+            .blocksKey(
+                "@EventListener",
+                "account-listener",
+                body -> context.publishEvent(new Paid(KEY, body)))
+            .excludes(
+                "@TransactionalEventListener, with a key",
+                body ->
+                    outer.executeWithoutResult(
+                        status -> context.publishEvent(new Booked(KEY, body))))
+            .blocksKey(
+                "a default method of a proxy",
+                "account-repository",
+                body -> context.getBean(Repository.class).deposit(KEY, body))
             .warns("an expression as the name", "Shop.byExpression()", BY_KEY)
             .warns("a template as the name", "Shop.byTemplate()", BY_KEY)
             .warns("a Callable", "Endpoints.unmapped()", INSIDE)
@@ -573,6 +654,8 @@ class SpringNeighboursTest {
             "this in a variable", "Variable.sell()", "annotate the caller", ThroughVariable.class)
         .refuses("a Stream", "StreamResult.sell()", INSIDE, StreamResult.class)
         .refuses("a message listener", "Listener.onMessage()", "@WaitAtMost", QueueListener.class)
+        .refuses(
+            "a listener with a key", "Listener.onMessage()", "another bean", KeyedListener.class)
         .assertRefusals(beans -> refusal(() -> start(beans.toArray(Class<?>[]::new))));
   }
 

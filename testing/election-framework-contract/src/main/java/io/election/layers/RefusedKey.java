@@ -25,6 +25,8 @@ public enum RefusedKey {
   OF_INTERFACE(OfInterface.class, "it is not @Exclusive");
 
   private final Class<?> bean;
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of makes it.
   private final List<String> reason;
 
   RefusedKey(Class<?> bean, String... reason) {

@@ -1,14 +1,18 @@
 package io.election.layers.calls;
 
 import io.election.api.Elections;
+import io.election.api.internal.KeyedNames;
 import io.election.layers.calls.NeighbourTable.Start;
 import io.election.layers.calls.Race.Order;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -82,7 +86,27 @@ public final class Callers {
         }
       }
     }
+    if (KeyedNames.isKey(row.lock()) && !takesItsKey(row)) {
+      violations.add(row.name() + ": the call does not take " + row.lock());
+    }
     return violations;
+  }
+
+  /** Bodies would not overlap under a wrong key either, or under one lock for all keys. */
+  private boolean takesItsKey(Row row) {
+    Set<Boolean> found = ConcurrentHashMap.newKeySet();
+    Runnable rival = () -> found.add(elections.runExclusively(row.lock(), Duration.ZERO, () -> {}));
+    Runnable probe =
+        () -> CompletableFuture.runAsync(rival, task -> new Thread(task).start()).join();
+    Body.Counter counter = new Body.Counter(Duration.ZERO);
+    List<String> failures =
+        NeighbourTable.play(
+            1,
+            counter,
+            () -> new Body(counter, new Race(Order.UNFORCED), probe),
+            null,
+            body -> NeighbourTable.await(row.start().call(body)));
+    return failures.isEmpty() && found.equals(Set.of(false));
   }
 
   private List<String> play(Cell cell) {

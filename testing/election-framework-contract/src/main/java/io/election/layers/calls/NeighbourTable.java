@@ -2,6 +2,7 @@ package io.election.layers.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.LockNames;
 import io.election.layers.calls.Race.Order;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The rows share one application and run at the same time, so each needs a lock of its own.
  */
 public final class NeighbourTable {
+  /** The key that the rows of {@link #blocksKey} pass. */
+  public static final long KEY = 42;
+
   private static final int CALLERS = 3;
   private static final Duration STAY = Duration.ofMillis(200);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -70,6 +74,11 @@ public final class NeighbourTable {
   /** Adds a row of a blocking method for each caller. */
   public NeighbourTable blocks(String name, String lock, Caller caller) {
     return returnsLater(name, lock, withoutResult(caller));
+  }
+
+  /** The same for a method with a key. A caller's other lock is another key of this lock. */
+  public NeighbourTable blocksKey(String name, String lock, Caller caller) {
+    return blocks(name + ", with a key", LockNames.of(lock, KEY), caller);
   }
 
   /** Adds a row for each caller, whose body begins inside the call and ends with the result. */

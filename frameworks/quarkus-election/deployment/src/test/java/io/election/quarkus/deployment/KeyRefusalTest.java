@@ -1,18 +1,23 @@
 package io.election.quarkus.deployment;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.election.api.Exclusive;
 import io.election.api.LockKey;
 import io.election.layers.KeyWork;
 import io.election.layers.RefusedKey;
+import io.election.layers.calls.NeighbourTable;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.faulttolerance.Asynchronous;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,6 +45,22 @@ class KeyRefusalTest {
     }
   }
 
+  @Singleton
+  static class Later {
+    @Exclusive("later")
+    @Asynchronous
+    Future<Void> work(@LockKey long id) {
+      return CompletableFuture.completedFuture(null);
+    }
+  }
+
+  @Singleton
+  static class Job {
+    @Exclusive("job")
+    @Scheduled(cron = "0 0 0 29 2 ?")
+    void work(@LockKey ScheduledExecution execution) {}
+  }
+
   private static void check(Throwable refusal) {
     String text =
         Stream.iterate(refusal, Objects::nonNull, Throwable::getCause)
@@ -49,7 +70,11 @@ class KeyRefusalTest {
 
     RefusedKey.check(RefusedKey.of(true), text);
     RefusedKey.checkMixed(text);
-    assertThat(text).contains("Reactive.work() cannot have a @LockKey: it is asynchronous");
+    new NeighbourTable()
+        .refuses("a Uni", "Reactive.work() cannot have a @LockKey", "it is asynchronous")
+        .refuses("@Asynchronous", "Later.work() cannot have a @LockKey", "it is asynchronous")
+        .refuses("@Scheduled", "Job.work() cannot have a @LockKey", "it is a job")
+        .assertRefusals(beans -> text);
   }
 
   @Test

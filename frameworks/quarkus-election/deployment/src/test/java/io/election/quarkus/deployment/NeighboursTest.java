@@ -1,5 +1,6 @@
 package io.election.quarkus.deployment;
 
+import static io.election.layers.calls.NeighbourTable.KEY;
 import static io.election.layers.calls.NeighbourTable.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +11,7 @@ import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.LockKey;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import io.election.api.lease.JobRecord.Outcome;
@@ -40,11 +42,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import jakarta.annotation.Priority;
+import jakarta.decorator.Decorator;
+import jakarta.decorator.Delegate;
 import jakarta.enterprise.context.control.ActivateRequestContext;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -178,7 +183,91 @@ class NeighboursTest {
         .excludes("a producer of an injected bean", body -> product("injected").sell(body))
         .excludes("a producer with a proxy", body -> product("intercepted").sell(body))
         .warns("a producer method", "$Producers.made()", "InterceptionProxy")
-        .warns("a producer field", "$Producers.kept", "InterceptionProxy");
+        .warns("a producer field", "$Producers.kept", "InterceptionProxy")
+        .blocksKey(
+            "@Transactional",
+            "account-transaction",
+            body -> bean(Accounts.class).transactional(KEY, body))
+        .blocksKey("@Retry", "account-retry", body -> bean(Accounts.class).retried(KEY, body))
+        .excludes("@Timeout, with a key", timeout, body -> bean(Accounts.class).timed(KEY, body))
+        .blocksKey("@CacheResult", "account-cache", body -> bean(Accounts.class).cached(KEY, body))
+        .blocksKey(
+            "@Observes",
+            "account-observer",
+            body -> Arc.container().beanManager().getEvent().fire(new Paid(KEY, body)))
+        .blocksKey("a call on this", "account-this", body -> bean(Accounts.class).callThis(body))
+        .blocksKey("a decorator", "account-till", body -> bean(Till.class).charge(KEY, body))
+        .blocksKey(
+            "a producer with a proxy",
+            "account-product",
+            body -> product("intercepted").reserve(KEY, body));
+  }
+
+  record Paid(long account, Body body) {}
+
+  public interface Till {
+    void charge(@LockKey long account, Body body);
+  }
+
+  @Singleton
+  static class Accounts implements Till {
+    @Exclusive("account-transaction")
+    @Transactional
+    void transactional(@LockKey long id, Body body) {
+      body.run();
+    }
+
+    @Exclusive("account-retry")
+    @Retry(jitter = 0)
+    @Transactional(Transactional.TxType.REQUIRES_NEW)
+    void retried(@LockKey long id, Body body) {
+      body.failOnce();
+    }
+
+    @Exclusive("account-timeout")
+    @Timeout(50)
+    void timed(@LockKey long id, Body body) {
+      awaitInterrupt();
+      body.run();
+    }
+
+    @Exclusive("account-cache")
+    @CacheResult(cacheName = "balances")
+    String cached(@LockKey long id, Runnable body) {
+      body.run();
+      return "balance";
+    }
+
+    @Exclusive("account-observer")
+    void observe(@Observes @LockKey("account") Paid event) {
+      event.body().run();
+    }
+
+    @Exclusive("account-this")
+    void called(@LockKey long id, Body body) {
+      body.run();
+    }
+
+    void callThis(Body body) {
+      called(KEY, body);
+    }
+
+    @Override
+    @Exclusive("account-till")
+    public void charge(long account, Body body) {
+      body.run();
+    }
+  }
+
+  @Decorator
+  @Priority(1)
+  static class AuditedTill implements Till {
+    @Inject @Delegate Till till;
+
+    @Override
+    public void charge(long account, Body body) {
+      till.charge(account, body);
+    }
   }
 
   /** Each method has a lock of its own, apart from those that call each other. */
@@ -634,6 +723,12 @@ class NeighboursTest {
     /** Quarkus 3.30 cannot build an {@code InterceptionProxy} for a void method. */
     @Exclusive("product")
     boolean sell(Body body) {
+      body.run();
+      return true;
+    }
+
+    @Exclusive("account-product")
+    boolean reserve(@LockKey long id, Body body) {
       body.run();
       return true;
     }

@@ -3,11 +3,13 @@ package io.election.quarkus.deployment;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.election.api.Exclusive;
+import io.election.api.LockKey;
 import io.election.layers.RefusedKey;
 import io.election.layers.RefusedLock;
 import io.election.layers.RefusedUse;
 import io.election.layers.calls.NeighbourTable;
 import io.quarkus.test.QuarkusUnitTest;
+import io.quarkus.vertx.ConsumeEvent;
 import io.smallrye.mutiny.Multi;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -43,7 +45,15 @@ class QuarkusRefusedUseTest {
     return new NeighbourTable()
         .refuses("a Multi", "$Feed.prices()", "do the work inside the method")
         .refuses("an interface", "$Seller.sell()", "write it on the method of the class")
-        .refuses("a product that is no bean", "$Product.sell()", "give it a scope");
+        .refuses("a product that is no bean", "$Product.sell()", "give it a scope")
+        .refuses("a listener with a key", "$Receiver.receive()", "another bean");
+  }
+
+  @Singleton
+  static class Receiver {
+    @Exclusive("account")
+    @ConsumeEvent(value = "payments", local = false, blocking = true)
+    void receive(@LockKey String account) {}
   }
 
   @Singleton
