@@ -89,7 +89,8 @@ public final class GuardedMethod {
    * @throws IllegalArgumentException if the arguments have no usable key
    * @throws NotLeaderException on a follower, if the method is not skipped and returns no stage
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // The method's caller gets the future.
+  // The method's caller gets the future. NullAway does not see that a Work may return null.
+  @SuppressWarnings({"FutureReturnValueIgnored", "NullAway"})
   public @Nullable Object call(@Nullable Object[] arguments, Callable<@Nullable Object> body)
       throws Exception {
     if (key != null) {
