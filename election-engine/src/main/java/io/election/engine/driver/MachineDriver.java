@@ -312,6 +312,9 @@ public final class MachineDriver {
     carryOut(effects);
     if (named.isConcernedBy(machine.mandate())) {
       forNamed.add(new NamedInput.WakeUp());
+      if (after.configuration().members().size() > before.configuration().members().size()) {
+        forNamed.add(new NamedInput.MemberAdded());
+      }
     }
   }
 

@@ -67,6 +67,8 @@ public final class NamedElections {
     } else {
       if (input instanceof NamedInput.Asked asked) {
         present.hear(asked);
+      } else if (input instanceof NamedInput.MemberAdded) {
+        present.endPolls();
       } else {
         present.act();
       }

@@ -29,6 +29,9 @@ public sealed interface NamedInput {
   /** Another node leads, so the sessions of this node's last term can be freed (rule N25). */
   record OtherLeaderKnown() implements NamedInput {}
 
+  /** The cluster has a further member, of which the clients have to learn (rule K9). */
+  record MemberAdded() implements NamedInput {}
+
   /** The time has come that was asked for. Coming early or twice does no harm. */
   record WakeUp() implements NamedInput {}
 }

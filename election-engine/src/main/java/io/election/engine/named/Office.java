@@ -95,6 +95,11 @@ final class Office {
     return reign.takeEffects();
   }
 
+  /** K9: the answers report the new member. All known ones may be gone before a wait ends. */
+  void endPolls() {
+    reign.sessions.values().forEach(session -> reign.answerPoll(session, reign.news(session)));
+  }
+
   /** N18: whoever waits for an answer asks the next leader. */
   void close(NamedResponse refusal) {
     early.forEach(asked -> reign.answer(asked.exchange(), refusal));

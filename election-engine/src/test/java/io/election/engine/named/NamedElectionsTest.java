@@ -37,6 +37,18 @@ class NamedElectionsTest {
   }
 
   @Test
+  void k9WaitingKeepAliveIsAnsweredWhenAMemberIsAdded() {
+    leader.attach(ALICE);
+    assertThat(leader.ask("", leader.keeping(ALICE, 0, 900))).isNull();
+    leader.effects.clear();
+
+    leader.step(new NamedInput.MemberAdded());
+
+    assertThat(leader.effects)
+        .containsExactly(new NamedEffect.Answer(2, new NamedResponse.KeptAlive(0, 1, List.of())));
+  }
+
+  @Test
   void n1DecidesNothingWhenTheLeaseIsOver() {
     leads(ALICE, "billing");
     leader.mandate = new Mandate(42, 7, 0, 1_000_000_000, 0, 5_000);

@@ -32,7 +32,7 @@ public class Inquiry {
   private static final long LEADERLESS_RETRY_MILLIS = 1_000;
 
   /** A status costs too much to read one for each keep-alive. */
-  private static final long VERSION_NANOS = 100_000_000;
+  private static final long VERSION_NANOS = 10_000_000;
 
   private static final Problem NOT_HERE =
       new Problem(501, "this cluster does not support named elections");
@@ -59,7 +59,7 @@ public class Inquiry {
     return handler.get();
   }
 
-  /** Returns the term and the version of the list of members, at most 100 ms old, with a dot. */
+  /** Returns the term and the version of the list of members, at most 10 ms old, with a dot. */
   public String membersVersion() {
     long now = System.nanoTime();
     Version known = version;
