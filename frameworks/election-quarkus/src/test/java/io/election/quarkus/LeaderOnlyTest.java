@@ -42,6 +42,16 @@ class LeaderOnlyTest {
     assertThat(work.refusedStage().toCompletableFuture().get()).isEqualTo(8);
   }
 
+  /** Only the extension refuses it. */
+  @Test
+  void staticMethodIsGuarded() {
+    assertThatThrownBy(LeaderWork::withoutObject).isInstanceOf(NotLeaderException.class);
+
+    election.grant();
+
+    assertThat(LeaderWork.withoutObject()).isEqualTo("ran");
+  }
+
   @Test
   void followerSkipsWhatReturnsNothing() throws Exception {
     work.skipped();

@@ -57,6 +57,11 @@ public class LeaderWork {
     return CompletableFuture.completedFuture(calls.incrementAndGet());
   }
 
+  @LeaderOnly(onFollower = OnFollower.THROW)
+  static String withoutObject() {
+    return "ran";
+  }
+
   @LeaderOnly
   public void failing() throws IOException {
     throw new IOException("mine");

@@ -160,9 +160,13 @@ public class ElectionBeans {
         : election;
   }
 
-  /** Returns the guard of a method that has passed the rules. All objects of a bean share it. */
-  public GuardedMethod guard(Object target, Method method, GuardAnnotation annotation) {
-    Class<?> type = target.getClass();
+  /**
+   * Returns the guard of a method that has passed the rules. All objects of a bean share it.
+   *
+   * @param target null for a static method
+   */
+  public GuardedMethod guard(@Nullable Object target, Method method, GuardAnnotation annotation) {
+    Class<?> type = target == null ? method.getDeclaringClass() : target.getClass();
     Use use = new Use(target instanceof Subclass ? type.getSuperclass() : type, method, annotation);
     GuardedMethod guard = methods.get(use);
     // Not computeIfAbsent: making the election's bean may call another guarded method.
