@@ -39,10 +39,7 @@ public interface LeaderTask {
 
   /** What becomes of a leader whose task failed. */
   enum OnFailure {
-    /**
-     * It leads on and runs the task again, after a second, then two, four, up to a minute. A {@link
-     * LinkageError} is handled as with RESIGN, because it lasts until the process restarts.
-     */
+    /** It leads on and runs the task again, after a second, then two, four, up to a minute. */
     RETRY,
     /** It hands leadership over; while nobody takes it, the task is run again as with RETRY. */
     RESIGN

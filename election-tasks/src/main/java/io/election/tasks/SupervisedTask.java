@@ -134,8 +134,7 @@ final class SupervisedTask {
     if (wasInterrupted) {
       againAtNanos = nowNanos;
     } else if (last.hasFailed()) {
-      // S6: the JVM does not try again to load a class, so only another process can do the work.
-      failed(onFailure == OnFailure.RESIGN || last.couldNotLoadClass(), nowNanos);
+      failed(onFailure == OnFailure.RESIGN, nowNanos);
     } else {
       againAtNanos = NEVER;
       hasReturned = true;

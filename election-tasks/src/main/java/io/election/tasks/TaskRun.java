@@ -22,7 +22,7 @@ final class TaskRun {
 
   // Guarded by this: no interrupt may reach a thread whose task has ended.
   private boolean interrupted;
-  private @Nullable Throwable failure;
+  private boolean failed;
   private boolean ended;
 
   /** Starts a run of a task in the leadership of a term. */
@@ -101,7 +101,7 @@ final class TaskRun {
 
   private void fail(Throwable failure) {
     synchronized (this) {
-      this.failure = failure;
+      failed = true;
     }
     failures.add(
         String.format(
@@ -160,11 +160,7 @@ final class TaskRun {
   }
 
   synchronized boolean hasFailed() {
-    return failure != null;
-  }
-
-  synchronized boolean couldNotLoadClass() {
-    return failure instanceof LinkageError;
+    return failed;
   }
 
   /** Whether it was asked to end before it had. */

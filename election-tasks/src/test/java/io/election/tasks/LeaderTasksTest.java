@@ -319,7 +319,7 @@ class LeaderTasksTest {
   }
 
   @Test
-  void leaderResignsWhoseTaskCannotLoadAClass() {
+  void leaderLeadsOnWhoseRetriedTaskCannotLoadAClass() {
     node.leads(3);
     tasks.add(
         leadership -> {
@@ -330,7 +330,7 @@ class LeaderTasksTest {
 
     awaitEndOfRun();
 
-    assertThat(resignations).hasValue(1);
+    assertThat(resignations).hasValue(0);
   }
 
   @Test
