@@ -12,9 +12,14 @@ import java.util.List;
 /** A cluster of three of our nodes. */
 final class Nodes implements Server {
 
-  private final ProcessCluster nodes = new ProcessCluster(Nodes::command);
+  private final ProcessCluster nodes;
 
   Nodes() throws IOException {
+    this(jar());
+  }
+
+  Nodes(String jar) throws IOException {
+    nodes = new ProcessCluster((cluster, node) -> command(jar, cluster, node));
     nodes.logTo(Path.of("target"));
     start();
   }
@@ -37,8 +42,8 @@ final class Nodes implements Server {
     LocalHost.await(() -> sum("election_leader\\{") == 1);
   }
 
-  private static List<String> command(ProcessCluster cluster, int node) {
-    List<String> command = LocalHost.java("-jar", jar());
+  private static List<String> command(String jar, ProcessCluster cluster, int node) {
+    List<String> command = LocalHost.java("-jar", jar);
     command.addAll(cluster.memberArguments(node));
     return command;
   }
