@@ -184,18 +184,41 @@ abstract class Dialect {
     }
   }
 
-  /** Reads the rows whose names begin with exactly this prefix. */
-  final Map<String, Stored> list(DatabaseCall call, String table, String prefix)
+  /**
+   * Reads the rows whose names begin with exactly this prefix.
+   *
+   * @param enough once it has so many, it may leave the others out; zero for all
+   */
+  final Map<String, Stored> list(DatabaseCall call, String table, String prefix, int enough)
       throws SQLException {
     String all = "SELECT " + COLUMNS + " FROM " + table;
-    return list(call, all, prefix, query -> records(query, name -> name.startsWith(prefix)));
+    if (enough > 0) {
+      Map<String, Stored> some =
+          list(call, all, prefix, limit(enough), query -> records(query, name -> true));
+      boolean isFull = some.size() >= enough;
+      // A table that ignores case may fill the limit with the rows of another prefix.
+      if (!some.keySet().removeIf(name -> !name.startsWith(prefix)) || !isFull) {
+        return some;
+      }
+    }
+    return list(call, all, prefix, "", query -> records(query, name -> name.startsWith(prefix)));
   }
 
-  /** Runs a query of a whole table for a prefix. The reader may get other rows too. */
-  final <T> T list(DatabaseCall call, String all, String prefix, Step<PreparedStatement, T> reader)
+  /**
+   * Runs a query of a whole table for a prefix. The reader may get other rows too.
+   *
+   * @param rest further conditions, or a limit
+   */
+  final <T> T list(
+      DatabaseCall call, String all, String prefix, String rest, Step<PreparedStatement, T> reader)
       throws SQLException {
     String pattern = prefix.replaceAll("[!%_]", "!$0") + "%";
-    return query(call, all + " WHERE name LIKE ? ESCAPE '!'", List.of(pattern), reader);
+    return query(call, all + " WHERE name LIKE ? ESCAPE '!'" + rest, List.of(pattern), reader);
+  }
+
+  /** Returns the end of a query that reads at most so many rows. */
+  String limit(int rows) {
+    return " FETCH FIRST " + rows + " ROWS ONLY";
   }
 
   /** Adds the condition for these names to a query, and runs it. */

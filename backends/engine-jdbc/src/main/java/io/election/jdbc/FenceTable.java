@@ -152,15 +152,13 @@ final class FenceTable implements FenceStore {
   public Map<String, Long> tokensOfKeys(String prefix) throws LeaseException {
     Table table = setup.table();
     String all = "SELECT name, token FROM " + table.sql();
-    Map<String, Long> rows =
-        call(table, call -> table.dialect().list(call, all, prefix, FenceTable::tokens));
     // X5: the holders of the separate rows are in another engine.
-    rows.keySet()
-        .removeIf(
-            name ->
-                !name.startsWith(prefix)
-                    || name.endsWith(TEST_SUFFIX)
-                    || name.endsWith(DEV_SUFFIX));
+    String shared =
+        " AND name NOT LIKE '%" + TEST_SUFFIX + "' AND name NOT LIKE '%" + DEV_SUFFIX + "'";
+    String rest = shared + table.dialect().limit(KeyedNames.MOST_LISTED);
+    Map<String, Long> rows =
+        call(table, call -> table.dialect().list(call, all, prefix, rest, FenceTable::tokens));
+    rows.keySet().removeIf(name -> !name.startsWith(prefix));
     return rows;
   }
 

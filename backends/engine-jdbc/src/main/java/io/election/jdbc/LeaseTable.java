@@ -123,9 +123,14 @@ public final class LeaseTable implements LeaseRecords {
 
   @Override
   public Map<String, Stored> list(String prefix) throws LeaseException {
+    return list(prefix, 0);
+  }
+
+  @Override
+  public Map<String, Stored> list(String prefix, int enough) throws LeaseException {
     Table table = setup.table();
     try {
-      return threads.call(call -> table.dialect().list(call, table.sql(), prefix));
+      return threads.call(call -> table.dialect().list(call, table.sql(), prefix, enough));
     } catch (SQLException failure) {
       throw setup.failure(table, failure);
     }

@@ -103,6 +103,11 @@ final class MySqlDialect extends CountingDialect {
   }
 
   @Override
+  String limit(int rows) {
+    return " LIMIT " + rows;
+  }
+
+  @Override
   String standbyQuery() {
     return "SELECT 1 FROM DUAL WHERE CONCAT(@@read_only) NOT IN ('0', 'OFF')";
   }

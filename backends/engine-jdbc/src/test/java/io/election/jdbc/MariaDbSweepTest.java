@@ -2,6 +2,8 @@ package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.LockNames;
+import io.election.api.internal.KeyedNames;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,16 @@ class MariaDbSweepTest extends SweepContract {
         "SET sql_safe_updates = 1",
         "SET sql_mode = 'ANSI'",
         "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+  }
+
+  @Test
+  void fullListOfATableThatIgnoresCaseNeverPassesForAWholeOne() throws Exception {
+    String other = newDatabase();
+    Servers.execute(other, script("V1__election_lease.sql") + " COLLATE utf8mb4_general_ci");
+    LeaseTable leases = table(pool(Pool.HIKARI, other, 1, true), PATIENT);
+    leases.writeAll(inserts(List.of(LockNames.of("MY_LOCK", 1), key(2), key(3))));
+
+    assertThat(leases.list(KeyedNames.prefixOf("my_lock"), 2)).containsOnlyKeys(key(2), key(3));
   }
 
   @Test

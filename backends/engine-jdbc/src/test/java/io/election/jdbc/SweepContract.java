@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -98,6 +99,21 @@ abstract class SweepContract extends DatabaseTestBase {
   }
 
   @Test
+  void listsOfABacklogHaveABound() throws Exception {
+    insertFree(List.of(key(1), key(2), key(3), LockNames.of("my-lock", 1)));
+    assertThat(leases.list(PREFIX, 2)).hasSize(2);
+    assertThat(leases.list(PREFIX, 4)).containsOnlyKeys(key(1), key(2), key(3));
+
+    raise(1, key(-1));
+    Servers.execute(
+        url,
+        IntStream.range(0, KeyedNames.MOST_LISTED)
+            .mapToObj(number -> "('" + PREFIX + number + "', 1)")
+            .collect(joining(", ", "INSERT INTO election_fence VALUES ", "")));
+    assertThat(fences.tokensOfKeys(PREFIX)).hasSize(KeyedNames.MOST_LISTED);
+  }
+
+  @Test
   void recordThatReturnsHasANewVersionEvenWithTheFirstToken() throws Exception {
     Set<String> versions = new HashSet<>();
     for (int time = 0; time < 3; time++) {
@@ -172,7 +188,8 @@ abstract class SweepContract extends DatabaseTestBase {
       }
       raise(1, key(1));
 
-      fences(database).delete(Map.of(key(1), 1L));
+      FenceTable unusual = fences(database);
+      unusual.delete(unusual.tokensOfKeys(PREFIX));
 
       assertThat(names("fence")).as(setting).isEmpty();
     }

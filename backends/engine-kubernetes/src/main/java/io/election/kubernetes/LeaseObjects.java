@@ -3,7 +3,6 @@ package io.election.kubernetes;
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.internal.KeyedNames;
 import io.election.api.lease.CallPolicy;
@@ -14,7 +13,6 @@ import io.election.client.lease.LeaseRecords;
 import io.fabric8.kubernetes.client.Config;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -97,19 +95,26 @@ public final class LeaseObjects implements LeaseRecords {
 
   @Override
   public Map<String, Stored> list(String prefix) throws LeaseException {
+    return list(prefix, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public Map<String, Stored> list(String prefix, int enough) throws LeaseException {
     Map<String, Stored> found = new HashMap<>();
-    List<ObjectNode> leases = new ArrayList<>();
-    Optional<String> refusal = requests.listAll(LeaseFormat.selector(prefix), leases::add);
+    LeaseRequests.Visitor visitor =
+        lease -> {
+          String name = LeaseFormat.election(lease).orElse("");
+          if (!name.isEmpty() && name.startsWith(prefix)) {
+            found.put(
+                name, new Stored(LeaseFormat.record(name, lease), LeaseFormat.version(lease)));
+          }
+        };
+    Optional<String> refusal =
+        requests.listUntil(LeaseFormat.selector(prefix), visitor, () -> found.size() >= enough);
     if (refusal.isPresent()) {
       throw prefix.startsWith(KeyedNames.PREFIX)
           ? LeaseException.permanent(refusal.get() + "; " + TO_SWEEP, null)
           : new LeaseException(refusal.get() + "; partitions also need list", null);
-    }
-    for (JsonNode lease : leases) {
-      String name = LeaseFormat.election(lease).orElse("");
-      if (!name.isEmpty() && name.startsWith(prefix)) {
-        found.put(name, new Stored(LeaseFormat.record(name, lease), LeaseFormat.version(lease)));
-      }
     }
     if (prefix.startsWith(KeyedNames.PREFIX)) {
       // Any replica may have swept them.

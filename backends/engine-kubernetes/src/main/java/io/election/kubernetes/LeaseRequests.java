@@ -39,6 +39,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -172,6 +173,17 @@ final class LeaseRequests implements AutoCloseable {
 
   /** Visits all Leases with these labels. Returns the refusal if listing is forbidden. */
   Optional<String> listAll(String selector, Consumer<ObjectNode> visitor) throws LeaseException {
+    return listUntil(selector, visitor::accept, () -> false);
+  }
+
+  /** Takes in one Lease of a list. */
+  interface Visitor {
+    void accept(ObjectNode lease) throws LeaseException;
+  }
+
+  /** The same as {@link #listAll}, but it reads no further page once the caller has enough. */
+  Optional<String> listUntil(String selector, Visitor visitor, BooleanSupplier hasEnough)
+      throws LeaseException {
     String continuation = "";
     do {
       ApiReply reply = list(selector, continuation);
@@ -193,7 +205,7 @@ final class LeaseRequests implements AutoCloseable {
         }
       }
       continuation = page.path("metadata").path("continue").asText("");
-    } while (!continuation.isEmpty());
+    } while (!continuation.isEmpty() && !hasEnough.getAsBoolean());
     return Optional.empty();
   }
 

@@ -62,6 +62,13 @@ class LeaseSweepTest {
   }
 
   @Test
+  void listOfABacklogEndsAfterThePageWithEnough() throws Exception {
+    create(LeaseRequests.LEASES_A_PAGE + 1);
+
+    assertThat(leases.list(PREFIX, 2)).hasSize(LeaseRequests.LEASES_A_PAGE);
+  }
+
+  @Test
   void deletesRunInParallelUpToALimitAndDelayNoWrite() throws Exception {
     List<Stored> seen = create(LeaseRequests.MOST_DELETES + 1);
     CountDownLatch answers = new CountDownLatch(1);

@@ -27,6 +27,9 @@ public final class KeyedNames {
   public static final String TYPES =
       "a String, a whole number, a UUID, an enum, a LocalDate, or a record with one such component";
 
+  /** The most rows that one sweep reads. Without the right to delete, a table has no bound. */
+  public static final int MOST_LISTED = 20_000;
+
   private static final int LONGEST = 240;
   private static final Pattern READABLE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 

@@ -54,6 +54,16 @@ public interface LeaseRecords extends AutoCloseable {
   }
 
   /**
+   * The same for the sweep of keys, whose records have no bound. The default lists all.
+   *
+   * @param enough once it has so many records, it may leave the others out
+   * @since 1.1.0
+   */
+  default Map<String, Stored> list(String prefix, int enough) throws LeaseException {
+    return list(prefix);
+  }
+
+  /**
    * Writes a record if it still has this version. There is one answer to the question who was
    * first: of two writes with the same version one succeeds.
    *

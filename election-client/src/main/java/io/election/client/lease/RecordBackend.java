@@ -493,15 +493,19 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     @Override
     public List<Stored> list(String prefix) throws LeaseException {
       // A long or refused list is no outage, which would delay the take-over of other names.
-      Map<String, Stored> found = view.list(prefix);
+      Map<String, Stored> found = view.list(prefix, KeyedNames.MOST_LISTED);
       sightings.seeKeys(prefix, found, moment());
       return List.copyOf(found.values());
     }
 
     /** A holder counts until its release, since a late answer makes a live one look expired. */
     @Override
-    public Set<String> held(String prefix) throws LeaseException {
-      return list(prefix).stream()
+    public @Nullable Set<String> held(String prefix) throws LeaseException {
+      List<Stored> listed = list(prefix);
+      if (listed.size() >= KeyedNames.MOST_LISTED) {
+        return null;
+      }
+      return listed.stream()
           .map(Stored::record)
           .filter(record -> record.holder() != null)
           .map(LeaseRecord::name)

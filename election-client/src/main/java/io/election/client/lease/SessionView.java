@@ -77,6 +77,11 @@ final class SessionView implements LeaseRecords {
     return resolve(records.list(prefix));
   }
 
+  @Override
+  public Map<String, Stored> list(String prefix, int enough) throws LeaseException {
+    return resolve(records.list(prefix, enough));
+  }
+
   private Map<String, Stored> resolve(Map<String, Stored> found) throws LeaseException {
     Map<String, SessionId> attached = new HashMap<>();
     found.forEach(

@@ -101,10 +101,12 @@ final class Sightings {
     return sighting;
   }
 
-  /** Takes in all records of keys under a prefix. */
+  /** Takes in a sweep's list of the keys under a prefix. */
   void seeKeys(String prefix, Map<String, Stored> found, Moment now) {
     synchronized (this) {
-      keys.keySet().removeIf(name -> name.startsWith(prefix) && !found.containsKey(name));
+      if (found.size() < KeyedNames.MOST_LISTED) {
+        keys.keySet().removeIf(name -> name.startsWith(prefix) && !found.containsKey(name));
+      }
     }
     // One at a time, since a renewal must not wait for a long list.
     found.forEach((name, stored) -> see(name, stored, now.order(), now));

@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a backend with records that locks for keys need. The marks are annotations, because a
@@ -26,12 +27,18 @@ public interface KeyRecords<R> {
   /** Returns whether the records have one of these marks. */
   boolean hasMark(Class<? extends Annotation> mark);
 
-  /** Reads the records of the keys under a prefix, and so watches their holders (rule G3). */
+  /**
+   * Reads the records of the keys under a prefix, and so watches their holders (rule G3). A list of
+   * {@code KeyedNames.MOST_LISTED} records may be incomplete.
+   */
   List<R> list(String prefix) throws LeaseException;
 
   /** Deletes those of the listed records that were free, and releases those of dead holders. */
   void sweep(List<R> listed) throws LeaseException;
 
-  /** Returns the keys under a prefix whose records name a holder, even a dead one. */
-  Set<String> held(String prefix) throws LeaseException;
+  /**
+   * Returns the keys under a prefix whose records name a holder, even a dead one; null if there are
+   * too many records to tell.
+   */
+  @Nullable Set<String> held(String prefix) throws LeaseException;
 }

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class KeySweep {
   private static final int ROWS_IN_BATCH = 200;
 
+  /** So many sweeps fit into one interval while a backlog lasts. */
+  private static final int SWEEPS_OF_BACKLOG = 20;
+
   /** Fewer failures in a row may be an outage, which the client reports anyway. */
   private static final int FAILURES_BEFORE_WARNING = 3;
 
@@ -180,6 +183,7 @@ public final class KeySweep {
     private <R> boolean sweepRecords(KeyRecords<R> table) throws LeaseException {
       List<R> listed = table.list(prefix);
       inBatches(listed, table::sweep);
+      hurryIfFull(listed.size());
       return !listed.isEmpty();
     }
 
@@ -200,7 +204,16 @@ public final class KeySweep {
               fences.delete(unheld);
             });
       }
+      hurryIfFull(rows.size());
       return true;
+    }
+
+    private void hurryIfFull(int listed) {
+      if (listed >= KeyedNames.MOST_LISTED) {
+        synchronized (KeySweep.this) {
+          dueNanos = clock.getAsLong() + client.leaseNanos() / SWEEPS_OF_BACKLOG;
+        }
+      }
     }
 
     /** Returns null if the server does not know all holders yet. */

@@ -2,8 +2,11 @@ package io.election.client.internal.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Fence;
 import io.election.api.Leader;
 import io.election.api.LockNames;
+import io.election.api.internal.FenceStore;
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.named.Client;
@@ -22,15 +25,19 @@ import io.election.tasks.ApplicationThreads;
 import io.election.tasks.CallDenial;
 import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -187,6 +194,57 @@ class KeyRequestsTest {
     call(LockNames.of("order", 1));
     pass(TTL.multipliedBy(2));
     assertThat(table.rows).containsOnlyKeys(FLOOR);
+  }
+
+  @Test
+  void aBacklogIsReadInPartsAndCostsNoHolderItsFence() throws SQLException {
+    int backlog = 2 * KeyedNames.MOST_LISTED + 1;
+    for (int key = 0; key < backlog; key++) {
+      table.write(new LeaseRecord(LockNames.of("account", key), null, 1, TTL, ""), "");
+    }
+    String last = LockNames.of("account", "z");
+    Fences fences = new Fences();
+    fences.rows.put(KEY, 1L);
+    requests.clear();
+    CompletableFuture<GuardedCall> answer = ask(last);
+    assertThat(requests("delete")).hasSize(KeyedNames.MOST_LISTED / 200);
+
+    Objects.requireNonNull(answer.getNow(null)).raise(fences, null);
+    pass(TTL.dividedBy(2));
+    assertThat(table.rows).containsOnlyKeys(last, FLOOR);
+    pass(TTL);
+    assertThat(fences.rows).containsOnlyKeys(last);
+  }
+
+  private static final class Fences implements FenceStore {
+    final Map<String, Long> rows = new HashMap<>();
+
+    @Override
+    public Optional<String> refusal() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Fence raise(String name, long token, BooleanSupplier mayWait) {
+      rows.put(name, token);
+      return connection -> {};
+    }
+
+    @Override
+    public void exclude(String name, long token) {}
+
+    @Override
+    public Map<String, Long> tokensOfKeys(String prefix) {
+      return Map.copyOf(rows);
+    }
+
+    @Override
+    public void delete(Map<String, Long> seen) {
+      seen.forEach(rows::remove);
+    }
+
+    @Override
+    public void close() {}
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -38,6 +39,13 @@ class KeyTable implements LeaseRecords {
     listener.accept("list " + prefix);
     Map<String, Stored> found = new HashMap<>(rows);
     found.keySet().removeIf(name -> !name.startsWith(prefix));
+    return found;
+  }
+
+  @Override
+  public Map<String, Stored> list(String prefix, int enough) {
+    Map<String, Stored> found = list(prefix);
+    new TreeSet<>(found.keySet()).stream().skip(enough).forEach(found::remove);
     return found;
   }
 
