@@ -1,6 +1,6 @@
 package io.election.api;
 
-import io.election.api.internal.KeyedNames;
+import io.election.api.internal.keys.KeyEncoding;
 
 /**
  * Makes the name of the lock for one key, such as an account or an order. The calls of one key do
@@ -34,6 +34,6 @@ public final class LockNames {
    *     another type, or a text with a lone surrogate
    */
   public static String of(String lock, Object... parts) {
-    return KeyedNames.of(lock, parts);
+    return KeyEncoding.of(lock, parts);
   }
 }

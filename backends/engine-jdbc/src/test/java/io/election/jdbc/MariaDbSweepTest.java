@@ -3,7 +3,7 @@ package io.election.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.LockNames;
-import io.election.api.internal.KeyedNames;
+import io.election.api.internal.keys.KeyEncoding;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class MariaDbSweepTest extends SweepContract {
     LeaseTable leases = table(pool(Pool.HIKARI, other, 1, true), PATIENT);
     leases.writeAll(inserts(List.of(LockNames.of("MY_LOCK", 1), key(2), key(3))));
 
-    assertThat(leases.list(KeyedNames.prefixOf("my_lock"), 2)).containsOnlyKeys(key(2), key(3));
+    assertThat(leases.list(KeyEncoding.prefixOf("my_lock"), 2)).containsOnlyKeys(key(2), key(3));
   }
 
   @Test

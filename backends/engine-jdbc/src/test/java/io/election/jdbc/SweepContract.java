@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.LockNames;
 import io.election.api.internal.KeyedNames;
+import io.election.api.internal.keys.KeyEncoding;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** How the tables of leases and fences delete the rows of keys. */
 abstract class SweepContract extends DatabaseTestBase {
 
-  private static final String PREFIX = KeyedNames.prefixOf("my_lock");
+  private static final String PREFIX = KeyEncoding.prefixOf("my_lock");
 
   String url;
   private LeaseTable leases;

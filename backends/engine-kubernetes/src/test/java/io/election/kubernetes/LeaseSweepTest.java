@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.LockNames;
-import io.election.api.internal.KeyedNames;
+import io.election.api.internal.keys.KeyEncoding;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class LeaseSweepTest {
 
   private static final Duration PATIENT = Duration.ofMinutes(10);
-  private static final String PREFIX = KeyedNames.prefixOf("account");
+  private static final String PREFIX = KeyEncoding.prefixOf("account");
 
   @AutoClose private final ApiServer server = new ApiServer();
   @AutoClose private final LeaseObjects leases = new LeaseObjects(server.access(), PATIENT);

@@ -10,7 +10,7 @@ import io.election.api.LockNames;
 import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.FenceStore;
-import io.election.api.internal.KeyedNames;
+import io.election.api.internal.keys.KeyEncoding;
 import io.election.api.lease.LeaseException;
 import io.election.client.LeasedElections;
 import io.election.client.lease.LeaseRecord;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class FencesOfKeysTest {
 
   private static final String KEY = LockNames.of("account", 1);
-  private static final String PREFIX = KeyedNames.prefixOf("account");
+  private static final String PREFIX = KeyEncoding.prefixOf("account");
 
   private final RefusingTable table = new RefusingTable();
 

@@ -1,7 +1,7 @@
 package io.election.framework.calls.internal;
 
 import io.election.api.LockKey;
-import io.election.api.internal.KeyedNames;
+import io.election.api.internal.keys.KeyEncoding;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.internal.KeyMark;
@@ -75,7 +75,7 @@ public final class KeyRules {
       throw new StartRefusedException("%s", refusal(place, reason.get()));
     }
     try {
-      KeyedNames.prefixOf(guard.name());
+      KeyEncoding.prefixOf(guard.name());
       return MethodKey.of(marks.get(0));
     } catch (IllegalArgumentException unusable) {
       throw new StartRefusedException(

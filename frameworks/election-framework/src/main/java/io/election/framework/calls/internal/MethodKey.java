@@ -1,7 +1,7 @@
 package io.election.framework.calls.internal;
 
 import io.election.api.LockKey;
-import io.election.api.internal.KeyedNames;
+import io.election.api.internal.keys.KeyEncoding;
 import io.election.framework.internal.KeyMark;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -26,12 +26,12 @@ public record MethodKey(int index, List<Method> getters) {
    */
   static MethodKey of(KeyMark mark) {
     Class<?> type = mark.type();
-    if (mark.properties().isEmpty() && !KeyedNames.isPart(type)) {
+    if (mark.properties().isEmpty() && !KeyEncoding.isPart(type)) {
       throw new IllegalArgumentException(
           "its parameter has the type "
               + type.getSimpleName()
               + "; pass "
-              + KeyedNames.TYPES
+              + KeyEncoding.TYPES
               + ", or name a property, as in @LockKey(\"id\")");
     }
     return new MethodKey(
@@ -56,14 +56,14 @@ public record MethodKey(int index, List<Method> getters) {
                             + property
                             + "'; name a record component or a public getter of the argument itself"));
     Class<?> part = KeyMark.resolve(getter.getGenericReturnType(), getter.getReturnType(), type);
-    if (!KeyedNames.isPart(part)) {
+    if (!KeyEncoding.isPart(part)) {
       throw new IllegalArgumentException(
           "the property '"
               + property
               + "' has the type "
               + part.getSimpleName()
               + "; name one that is "
-              + KeyedNames.TYPES);
+              + KeyEncoding.TYPES);
     }
     return getter;
   }
@@ -91,10 +91,10 @@ public record MethodKey(int index, List<Method> getters) {
    */
   String nameOf(String lock, @Nullable Object[] arguments) {
     Object argument = arguments[index];
-    return KeyedNames.of(
+    return KeyEncoding.of(
         lock,
         argument == null || getters.isEmpty()
             ? new Object[] {argument}
-            : getters.stream().map(getter -> KeyedNames.read(getter, argument)).toArray());
+            : getters.stream().map(getter -> KeyEncoding.read(getter, argument)).toArray());
   }
 }
