@@ -58,6 +58,7 @@ class JavadocExamplesTest {
           int swept() { return 0; }
         }
 
+        long accountId;
         Billing billing;
         java.sql.Connection connection;
         javax.sql.DataSource dataSource;
@@ -72,6 +73,7 @@ class JavadocExamplesTest {
         abstract void awaitShutdown();
         abstract void read(int partition, long token);
         abstract void sendInvoices(long token);
+        abstract long withdraw(long accountId);
         abstract void work(Leadership leadership);
 
       EXAMPLE
