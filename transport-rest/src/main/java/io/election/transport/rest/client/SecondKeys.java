@@ -45,8 +45,11 @@ final class SecondKeys {
 
   private static String entry(KeyStore store, X509Certificate leaf) {
     try {
-      return "'%s' (until %s)"
-          .formatted(store.getCertificateAlias(leaf), leaf.getNotAfter().toInstant());
+      return "'"
+          + store.getCertificateAlias(leaf)
+          + "' (until "
+          + leaf.getNotAfter().toInstant()
+          + ")";
     } catch (KeyStoreException unloaded) {
       throw new IllegalStateException(unloaded);
     }
