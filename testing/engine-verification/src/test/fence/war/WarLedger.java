@@ -53,6 +53,7 @@ public class WarLedger {
   }
 
   /** Payara has a global resource for the same database. */
+  @SuppressWarnings("BanJNDI") // The test chooses the name.
   private static DataSource database() {
     try {
       return InitialContext.doLookup(

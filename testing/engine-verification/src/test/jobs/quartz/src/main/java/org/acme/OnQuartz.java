@@ -20,6 +20,7 @@ class OnQuartz {
   @DisallowConcurrentExecution
   public static class Report implements Job {
     @Override
+    @SuppressWarnings("JavaUtilDate") // Quartz returns a Date.
     public void execute(JobExecutionContext context) {
       // A recovery has the time of the firing that it repeats.
       long due = context.getScheduledFireTime().getTime();
