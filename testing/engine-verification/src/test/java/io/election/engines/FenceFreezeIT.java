@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -158,30 +159,37 @@ class FenceFreezeIT {
           "create table entry (id varchar(40) primary key, lane varchar(40), token bigint)");
       statement.execute("create index by_token on entry (token)");
     }
-    Path project = Path.of("target/fence", kind + version).toAbsolutePath();
+    List<Path> sources = new ArrayList<>();
+    for (String folder : List.of("common", kind)) {
+      try (Stream<Path> files = Files.list(Path.of("src/test/fence", folder))) {
+        files.forEach(sources::add);
+      }
+    }
+    return build(
+        Path.of("target/fence", kind + version).toAbsolutePath(), sources, url, pom, artifacts);
+  }
+
+  /** Builds an application of these files, and returns its folder {@code target}. */
+  static Path build(Path project, List<Path> sources, String url, String pom, String... artifacts)
+      throws IOException {
     if (Files.exists(project)) {
       LocalHost.delete(project);
     }
-    for (String folder : List.of("common", kind)) {
-      try (Stream<Path> files = Files.list(Path.of("src/test/fence", folder))) {
-        for (Path file : files.toList()) {
-          String name = file.toString();
-          String into =
-              name.endsWith(".java")
-                  ? "java/org/acme"
-                  : name.endsWith("-ds.xml") ? "webapp/WEB-INF" : "resources/META-INF";
-          Files.writeString(
-              Files.createDirectories(project.resolve("src/main/" + into))
-                  .resolve(file.getFileName()),
-              Files.readString(file)
-                  .replace("LEDGER_URL", url)
-                  .replace("LEDGER_USER", url.replaceAll(".*user=(\\w+).*", "$1")));
-        }
-      }
+    for (Path file : sources) {
+      String name = file.toString();
+      String into =
+          name.endsWith(".java")
+              ? "java/org/acme"
+              : name.endsWith("-ds.xml") ? "webapp/WEB-INF" : "resources/META-INF";
+      Files.writeString(
+          Files.createDirectories(project.resolve("src/main/" + into)).resolve(file.getFileName()),
+          Files.readString(file)
+              .replace("LEDGER_URL", url)
+              .replace("LEDGER_USER", url.replaceAll(".*user=(\\w+).*", "$1")));
     }
     writePom(project, pom, artifacts);
     OutsideBuild build =
-        kind.equals("quarkus")
+        pom.contains("quarkus")
             ? new OutsideBuild(project, OutsideBuild.ROOT)
             : new OutsideBuild(project);
     build.run(project, "-Delection.version=" + build.version(), "package");
