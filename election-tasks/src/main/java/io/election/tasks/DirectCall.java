@@ -188,7 +188,10 @@ public final class DirectCall {
     if (!call.isInner()) {
       long now = lock.campaign.nanos();
       Reason refusal = CallDenial.of(call).map(CallDenial::reason).orElse(null);
-      lock.campaign.meter().waited(lock.name, refusal, now - request.sinceNanos);
+      // The call of a late body has been counted already.
+      if (refusal != null || !request.isLateBody) {
+        lock.campaign.meter().waited(lock.name, refusal, now - request.sinceNanos);
+      }
       Optional.ofNullable(call.hold()).ifPresent(hold -> hold.measureFrom(now));
     }
     return call;

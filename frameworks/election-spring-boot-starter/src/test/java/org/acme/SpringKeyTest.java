@@ -3,6 +3,7 @@ package org.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.Elections;
 import io.election.api.Exclusive;
 import io.election.api.LockKey;
 import io.election.api.LockNames;
@@ -29,6 +30,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** The contract of {@code @LockKey}, with Spring's proxies and the fakes. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -83,6 +86,24 @@ class SpringKeyTest extends KeyContract {
     }
   }
 
+  @EnableScheduling
+  static class Poller {
+    final AtomicInteger runs = new AtomicInteger();
+    private final Rooms rooms;
+    private final Elections elections;
+
+    Poller(Rooms rooms, Elections elections) {
+      this.rooms = rooms;
+      this.elections = elections;
+    }
+
+    @Scheduled(fixedDelay = 50)
+    void poll() {
+      elections.runExclusively(LockNames.of("room", 2), () -> {});
+      rooms.book(1, runs::incrementAndGet);
+    }
+  }
+
   @BeforeAll
   static void start(CapturedOutput output) {
     application =
@@ -130,6 +151,20 @@ class SpringKeyTest extends KeyContract {
             "deposit() cannot be @Exclusive: transfer() calls it on the same object",
             "delete() cannot be @Exclusive: delete() calls it on the same object",
             "send() cannot have a @LockKey: it is asynchronous");
+  }
+
+  @Test
+  void aTaskOfEveryReplicaLocksKeysWithoutAWarning(CapturedOutput output) {
+    Poller poller =
+        contexts
+            .start(
+                List.of(Contexts.Real.class, JobBackend.class, Hotel.class, Poller.class),
+                "election.engine=own-jobs")
+            .getBean(Poller.class);
+
+    Contexts.await("it has polled", () -> poller.runs.get() > 0);
+
+    assertThat(Contexts.logged(output, "is called by a scheduled method")).isEmpty();
   }
 
   @ParameterizedTest

@@ -51,7 +51,7 @@ class LeaderOnlyInterceptor {
 
   @AroundInvoke
   @Nullable Object call(InvocationContext context) throws Exception {
-    UnrecordedCalls.noteInQuarkus(context.getMethod());
+    UnrecordedCalls.noteInQuarkus(context.getMethod(), () -> method(context).hasKey());
     BodyInterceptor.prepare(context, this);
     return guarded(context, () -> BodyInterceptor.passCall(context));
   }

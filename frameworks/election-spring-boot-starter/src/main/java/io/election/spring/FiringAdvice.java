@@ -140,7 +140,9 @@ final class FiringAdvice implements MethodInterceptor {
   @Override
   public @Nullable Object invoke(MethodInvocation call) throws Exception {
     GuardDeclaration use = advisor.use(call);
-    UnrecordedCalls.note(use.method());
+    if (use.key() == null) {
+      UnrecordedCalls.note(use.method());
+    }
     if (List.of(SpringRules.MONO, SpringRules.FLUX)
         .contains(SpringRules.advisedType(use.method()))) {
       return ReactorCalls.firings(

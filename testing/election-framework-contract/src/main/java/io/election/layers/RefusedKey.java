@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public enum RefusedKey {
   STAGE(Stage.class, "it is asynchronous; let it call a blocking method"),
   SEVERAL(Several.class, "it has several", "sorted order"),
-  ENTITY(OfEntity.class, "its parameter has the type Entity", "@LockKey(\"id\")"),
+  ENTITY(OfEntity.class, "its parameter has the type Entity", "pass its id and load it inside"),
   UNKNOWN_PROPERTY(UnknownProperty.class, "Entity has no property 'owner.id'"),
   PROPERTY_TYPE(PropertyType.class, "the property 'amount' has the type double"),
   LEADER_ONLY(OfLeader.class, "it is not @Exclusive"),

@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,14 +37,14 @@ public final class UnrecordedCalls {
   }
 
   /** The same in Quarkus, where Spring's {@code @Scheduled} fires a method but makes no job. */
-  public static void noteInQuarkus(Method method) {
+  public static void noteInQuarkus(Method method, BooleanSupplier hasKey) {
     UnrecordedCalls calls = around().orElse(null);
     if (calls != null && hasScheduleOfSpring(method)) {
       calls.warn(
           describe(method),
           "has Spring's @Scheduled, which makes no job in Quarkus",
           "io.quarkus.scheduler.Scheduled");
-    } else if (calls != null) {
+    } else if (calls != null && !hasKey.getAsBoolean()) {
       calls.warn(describe(method), UNGUARDED);
     }
   }
@@ -71,15 +72,20 @@ public final class UnrecordedCalls {
 
   private record Task(UnrecordedCalls calls) {}
 
-  /** Warns if a scheduled task that is no job calls {@code runExclusively}. */
+  /**
+   * Warns if a scheduled task that is no job calls {@code runExclusively}. Keys are left out, since
+   * a task that every replica runs is a usual way to share them.
+   */
   public static void noteExclusive(String name) {
+    if (KeyedNames.isKey(name)) {
+      return;
+    }
     Stream.concat(
             CallScope.all(UnrecordedCalls.class).stream(),
             CallScope.all(Task.class).stream().map(Task::calls))
         .findFirst()
         .filter(calls -> LeaderCall.find().isEmpty() && calls.warned.size() < MOST_NAMES)
-        .ifPresent(
-            calls -> calls.warn("the exclusive task of " + KeyedNames.lockOf(name), UNGUARDED));
+        .ifPresent(calls -> calls.warn("the exclusive task of " + name, UNGUARDED));
   }
 
   /** Takes the cause as the end of a sentence about the method. */

@@ -306,6 +306,11 @@ public final class GuardedMethod {
     return isSkipped && CallDenial.skips(call) ? Optional.empty() : Optional.of(notLeader(call));
   }
 
+  /** Returns whether the method has one lock for each key. */
+  public boolean hasKey() {
+    return key != null;
+  }
+
   /** Returns the election of its name. */
   public Election election() {
     return election;

@@ -32,7 +32,7 @@ public record MethodKey(int index, List<Method> getters) {
               + type.getSimpleName()
               + "; pass "
               + KeyEncoding.TYPES
-              + ", or name a property, as in @LockKey(\"id\")");
+              + ". For an entity, pass its id and load it inside the lock; for a request, name a property, as in @LockKey(\"orderNo\")");
     }
     return new MethodKey(
         mark.index(), mark.properties().stream().map(name -> getter(type, name)).toList());
