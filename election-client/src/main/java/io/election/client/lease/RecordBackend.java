@@ -60,6 +60,9 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   /** A floor that the server may not have yet. */
   private volatile long unstoredFloor = TokenFloor.NONE;
 
+  /** The owner of the latest request for a grant. */
+  private volatile @Nullable Owner asker;
+
   private final Sightings sightings = new Sightings();
   private final OrderedReleases releases = new OrderedReleases();
   private final Outages outages;
@@ -86,6 +89,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
       throws LeaseException {
     List<Grant> grants = new ArrayList<>();
     Collection<String> open = names;
+    asker = owner;
     try {
       do {
         List<Grant> keys = new ArrayList<>();
@@ -445,7 +449,14 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   /** Returns the holder that the latest read of a name has found alive. It sends nothing. */
   public Optional<Leader> seenHolder(String name) {
-    return sightings.holder(name);
+    // Y1: a key whose second write has lost a race against a sweep still shows the first.
+    boolean isOwnKey =
+        sightings
+            .ofKey(name)
+            .map(Sighting::record)
+            .filter(record -> Objects.equals(record.holder(), asker))
+            .isPresent();
+    return isOwnKey ? Optional.empty() : sightings.holder(name);
   }
 
   /** The number of names in memory (rule G14). */

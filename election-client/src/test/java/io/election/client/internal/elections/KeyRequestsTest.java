@@ -38,6 +38,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,11 +82,15 @@ class KeyRequestsTest {
   }
 
   private CompletableFuture<GuardedCall> ask(String name) {
+    return ask(name, null);
+  }
+
+  private CompletableFuture<GuardedCall> ask(String name, @Nullable Duration wait) {
     Demanded lock =
         keeper.demanded.open(
             name, () -> new LeasedElection(name, client, keeper, threads), Container.NONE);
     CompletableFuture<GuardedCall> answer =
-        DirectCall.request(lock.lock, lock.election, "the call", null, null).answer();
+        DirectCall.request(lock.lock, lock.election, "the call", wait, null).answer();
     pass(Duration.ZERO);
     return answer.whenComplete((call, failure) -> lock.close());
   }
@@ -167,6 +172,30 @@ class KeyRequestsTest {
     table.write(new LeaseRecord("election-token-floor", null, 100, Duration.ZERO, ""), "");
 
     assertThat(call(KEY)).isEqualTo(101);
+  }
+
+  @Test
+  void aCallIsNotRefusedByItsOwnGrantWhenASweepDelaysTheSecondWrite() {
+    keeper =
+        on(
+            new KeyTable() {
+              private int writes;
+
+              @Override
+              public boolean write(LeaseRecord record, String version) {
+                int number = record.name().equals(KEY) ? ++writes : 0;
+                if (number == 1) {
+                  super.write(new LeaseRecord(FLOOR, null, 7, Duration.ZERO, ""), "");
+                }
+                // The sweep that has raised the floor now locks the row for a moment.
+                return number != 2 && super.write(record, version);
+              }
+            });
+
+    CompletableFuture<GuardedCall> answer = ask(KEY, Duration.ZERO);
+    pass(Duration.ofSeconds(1));
+
+    assertThat(Objects.requireNonNull(answer.getNow(null)).token()).isEqualTo(8);
   }
 
   @Test
