@@ -1,5 +1,6 @@
 package io.election.api.store;
 
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -129,13 +130,17 @@ public class StoreException extends Exception {
   public static StoreException unavailable(Path file, String action, Throwable cause) {
     return new StoreException(
         Problem.UNAVAILABLE,
-        file
-            + " cannot "
-            + action
-            + " ("
-            + oneLine(cause)
-            + "); check that its disk works, has space and may be written",
+        file + " cannot " + action + " (" + oneLine(cause) + "); " + remedy(cause),
         cause);
+  }
+
+  private static String remedy(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof AccessDeniedException) {
+        return "check the owner and the access rights of the directory and its files";
+      }
+    }
+    return "check that its disk works, has space and may be written";
   }
 
   private static String oneLine(Throwable cause) {
