@@ -87,7 +87,8 @@ class StoreSwitchIT {
         new ArrayList<>(List.of("strace", "-f", "--seccomp-bpf", "-qq", "-e", "signal=none"));
     traced.addAll(List.of("-e", "trace=" + step.calls()));
     traced.addAll(List.of("-e", "inject=" + step.calls() + ":delay_enter=600s"));
-    traced.addAll(List.of("-P", file(id, step.file()).toString()));
+    // A rename names its file relative to the open directory.
+    traced.addAll(List.of("-P", file(id, step.file()).toString(), "-P", step.file()));
     traced.addAll(command(id, store));
     try (LoggedProcess node = LoggedProcess.start(directory, Map.of(), traced)) {
       node.await(() -> node.errors().contains(step.file()));

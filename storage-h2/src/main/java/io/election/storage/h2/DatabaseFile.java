@@ -162,7 +162,13 @@ final class DatabaseFile {
   void replaceBy(RecordRow row) throws StoreException, SQLException, IOException {
     DatabaseFile replacement = new DatabaseFile(directory, fileSystem, REPLACEMENT);
     Files.deleteIfExists(replacement.path);
-    Connection connection = replacement.connect(false);
+    Connection connection;
+    try {
+      connection = replacement.connect(false);
+    } catch (StoreException failure) {
+      directory.discardIfReplaced(replacement.path, failure);
+      throw failure;
+    }
     try {
       new RecordTable(connection).write(row);
     } finally {

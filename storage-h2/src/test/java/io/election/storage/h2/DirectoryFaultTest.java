@@ -3,6 +3,7 @@ package io.election.storage.h2;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.Configuration;
 import io.election.api.Member;
@@ -46,6 +47,9 @@ class DirectoryFaultTest {
   private static final PersistentState OLD = new PersistentState(0xB, 1, LIST, 1, null, 0);
   private static final PersistentState NEW = OLD.advanceTo(2);
 
+  private static final List<String> TEMPORARY_FILES =
+      List.of("election.record.tmp", "election.saves.tmp", DatabaseFile.REPLACEMENT);
+
   enum Work {
     FIRST_START,
     RESTART,
@@ -58,12 +62,15 @@ class DirectoryFaultTest {
 
   enum Fault {
     REPLACED_BY_A_VOLUME("restart the node"),
+    /** A crash has left unfinished temporary files on the volume. */
+    REPLACED_BY_A_CRASHED_VOLUME("restart the node"),
     REPLACED_BY_AN_EMPTY_VOLUME("restart the node"),
     VANISHES("is missing"),
-    CANNOT_BE_ENTERED("AccessDeniedException"),
-    FILES_CANNOT_BE_READ("AccessDeniedException"),
-    FILES_CANNOT_BE_WRITTEN("may be written");
+    CANNOT_BE_ENTERED("AccessDeniedException.*access rights"),
+    FILES_CANNOT_BE_READ("AccessDeniedException.*access rights"),
+    FILES_CANNOT_BE_WRITTEN("access rights|read only.*may be written");
 
+    /** A regular expression. */
     private final String message;
 
     Fault(String message) {
@@ -89,6 +96,9 @@ class DirectoryFaultTest {
   @MethodSource("table")
   void noRecordIsLostOrCopiedAndTheCauseIsNamed(Fault fault, Work work, BuiltInStore kind)
       throws Exception {
+    assumeTrue(
+        fault != Fault.REPLACED_BY_A_CRASHED_VOLUME || OS.LINUX.isCurrentOs(),
+        "Java may be unable to rename within an open directory");
     // The two records have different save counts.
     write(kind, temporary.resolve("volume"), ON_VOLUME, ON_VOLUME, ON_VOLUME, ON_VOLUME);
     write(kind, temporary.resolve("used"), OLD);
@@ -135,8 +145,13 @@ class DirectoryFaultTest {
     void run() throws IOException, StoreException {
       Files.createDirectory(directory);
       Files.createDirectory(volume);
-      if (fault == Fault.REPLACED_BY_A_VOLUME) {
+      if (fault == Fault.REPLACED_BY_A_VOLUME || fault == Fault.REPLACED_BY_A_CRASHED_VOLUME) {
         copy(temporary.resolve("volume"), volume);
+      }
+      if (fault == Fault.REPLACED_BY_A_CRASHED_VOLUME) {
+        for (String name : TEMPORARY_FILES) {
+          Files.createFile(volume.resolve(name));
+        }
       }
       if (work != Work.FIRST_START) {
         copy(temporary.resolve("used"), directory);
@@ -148,7 +163,7 @@ class DirectoryFaultTest {
         return;
       }
       switch (fault) {
-        case REPLACED_BY_A_VOLUME -> assertTheVolumeStays(failure);
+        case REPLACED_BY_A_VOLUME, REPLACED_BY_A_CRASHED_VOLUME -> assertTheVolumeStays(failure);
         case REPLACED_BY_AN_EMPTY_VOLUME -> assertTheVolumeIsUsed(failure);
         case VANISHES, CANNOT_BE_ENTERED, FILES_CANNOT_BE_READ, FILES_CANNOT_BE_WRITTEN ->
             assertTheNodeRecovers(failure);
@@ -205,6 +220,7 @@ class DirectoryFaultTest {
         if (fault == Fault.VANISHES) {
           Files.move(directory, hidden);
         } else if (fault == Fault.REPLACED_BY_A_VOLUME
+            || fault == Fault.REPLACED_BY_A_CRASHED_VOLUME
             || fault == Fault.REPLACED_BY_AN_EMPTY_VOLUME) {
           Files.move(directory, hidden);
           Files.move(volume, directory);
@@ -230,6 +246,9 @@ class DirectoryFaultTest {
         assertThat(failureOfSaving(NEW)).hasMessageContaining("restart the node to use that");
       }
       stop();
+      if (fault == Fault.REPLACED_BY_A_VOLUME) {
+        TEMPORARY_FILES.forEach(name -> assertThat(directory.resolve(name)).doesNotExist());
+      }
       boolean isUnchanged = contents(directory).equals(contents(temporary.resolve("volume")));
       assertThat(restart()).contains(ON_VOLUME);
       assertThat(isUnchanged).as("the volume's files are unchanged").isTrue();
@@ -269,7 +288,7 @@ class DirectoryFaultTest {
 
     private void assertNamesTheCause(@Nullable StoreException failure) {
       assertThat(failure)
-          .hasMessageContaining(fault.message)
+          .hasMessageFindingMatch(fault.message)
           .hasMessageNotContaining("damaged")
           .extracting("problem")
           .isEqualTo(StoreException.Problem.UNAVAILABLE);

@@ -18,6 +18,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -89,16 +90,22 @@ final class SteppedFileSystem extends FileSystem {
       if (method.getName().equals("getFileSystem")) {
         return SteppedFileSystem.this;
       }
-      Object[] unwrapped =
-          Arrays.stream(arguments == null ? new Object[0] : arguments)
-              .map(value -> value instanceof Path path ? Path.of(path.toString()) : value)
-              .toArray();
-      try {
-        Object result = method.invoke(real, unwrapped);
-        return result instanceof Path path ? getPath(path.toString()) : result;
-      } catch (InvocationTargetException e) {
-        throw e.getCause();
-      }
+      return forward(proxy, method, arguments, real);
+    }
+  }
+
+  private @Nullable Object forward(
+      Object proxy, Method method, Object @Nullable [] arguments, Object real) throws Throwable {
+    Object[] unwrapped =
+        Arrays.stream(arguments == null ? new Object[0] : arguments)
+            .map(value -> value instanceof Path path ? Path.of(path.toString()) : value)
+            .map(value -> value == proxy ? real : value)
+            .toArray();
+    try {
+      Object result = method.invoke(real, unwrapped);
+      return result instanceof Path path ? getPath(path.toString()) : result;
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
     }
   }
 
@@ -148,6 +155,28 @@ final class SteppedFileSystem extends FileSystem {
       return REAL.readAttributes(step(Access.LOOK_UP, path), type, options);
     }
 
+    /** An open directory stays the same one, whatever happens to its path. */
+    @Override
+    @SuppressWarnings({"unchecked", "StreamResourceLeak"}) // The caller closes the proxy.
+    public DirectoryStream<Path> newDirectoryStream(
+        Path directory, DirectoryStream.Filter<? super Path> filter) throws IOException {
+      Path real = step(Access.READ, directory.resolve("."));
+      DirectoryStream<Path> stream = REAL.newDirectoryStream(real, filter);
+      if (!(stream instanceof SecureDirectoryStream<Path>)) {
+        return stream;
+      }
+      InvocationHandler stepped =
+          (proxy, method, arguments) -> {
+            if (arguments != null && arguments[0] instanceof Path name) {
+              step(Access.WRITE, directory.resolve(name));
+            }
+            return forward(proxy, method, arguments, stream);
+          };
+      return (DirectoryStream<Path>)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(), new Class<?>[] {SecureDirectoryStream.class}, stepped);
+    }
+
     // No store needs the remaining methods of the provider and of the file system.
 
     @Override
@@ -172,12 +201,6 @@ final class SteppedFileSystem extends FileSystem {
 
     @Override
     public Path getPath(URI uri) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public DirectoryStream<Path> newDirectoryStream(
-        Path directory, DirectoryStream.Filter<? super Path> filter) {
       throw new UnsupportedOperationException();
     }
 

@@ -5,9 +5,12 @@ import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreException.Problem;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,10 @@ public final class PinnedDirectory implements AutoCloseable {
   @FunctionalInterface
   public interface Query<T> {
     T run() throws StoreException;
+  }
+
+  private interface Change {
+    void make(SecureDirectoryStream<Path> open) throws IOException;
   }
 
   private final Path path;
@@ -92,12 +99,14 @@ public final class PinnedDirectory implements AutoCloseable {
 
   private void check() throws StoreException {
     if (!Objects.equals(pinned, identity())) {
-      throw new StoreException(
-          Problem.UNAVAILABLE,
-          path
-              + " was replaced while the node used it, perhaps because a volume was mounted late;"
-              + " if the start has failed, restart the node on its own volume");
+      throw new StoreException(Problem.UNAVAILABLE, replaced());
     }
+  }
+
+  private String replaced() {
+    return path
+        + " was replaced while the node used it, perhaps because a volume was mounted late;"
+        + " if the start has failed, restart the node on its own volume";
   }
 
   private @Nullable Object identity() throws StoreException {
@@ -123,16 +132,60 @@ public final class PinnedDirectory implements AutoCloseable {
   /** Does what {@link NodeDirectory#replace} does, but only in the pinned directory. */
   public void replace(String name, byte[] content) throws IOException {
     Path temporary = file(name + NodeDirectory.TEMPORARY_SUFFIX);
-    DiskSync.write(temporary, content);
-    rename(temporary, file(name));
+    // If the write goes to another directory, the rename must find no older file in this one.
+    inOpenDirectory(open -> deleteIfExists(open, temporary));
+    try {
+      DiskSync.write(temporary, content);
+      rename(temporary, file(name));
+    } catch (IOException failure) {
+      discardIfReplaced(temporary, failure);
+      throw failure;
+    }
   }
 
-  /**
-   * Renames a synced file. A volume that comes after the check lacks that file, and stays whole.
-   */
+  /** Renames a synced file, durably. A volume that comes meanwhile may have one of that name. */
   public void rename(Path source, Path target) throws IOException {
     requirePinned();
-    DiskSync.rename(source, target);
+    if (inOpenDirectory(open -> open.move(source.getFileName(), open, target.getFileName()))) {
+      DiskSync.renamed(target);
+    } else {
+      DiskSync.rename(source, target);
+    }
+  }
+
+  /** Removes a temporary file that failed work may have made in another directory. */
+  public void discardIfReplaced(Path temporary, Exception failure) {
+    try {
+      if (!Objects.equals(pinned, identity())) {
+        Files.deleteIfExists(temporary);
+      }
+    } catch (IOException | StoreException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  /** Makes a change that no mount can redirect. Returns false if the platform cannot do that. */
+  private boolean inOpenDirectory(Change change) throws IOException {
+    try (DirectoryStream<Path> stream = Files.newDirectoryStream(path)) {
+      if (!(stream instanceof SecureDirectoryStream<Path> open)) {
+        return false;
+      }
+      BasicFileAttributeView view = open.getFileAttributeView(BasicFileAttributeView.class);
+      if (!Objects.equals(pinned, view.readAttributes().fileKey())) {
+        throw new IOException(replaced());
+      }
+      change.make(open);
+      return true;
+    }
+  }
+
+  private static void deleteIfExists(SecureDirectoryStream<Path> open, Path file)
+      throws IOException {
+    try {
+      open.deleteFile(file.getFileName());
+    } catch (NoSuchFileException ignored) {
+      // Only a failed save leaves this file.
+    }
   }
 
   public void discardInterruptedReplace(String name) throws IOException {
