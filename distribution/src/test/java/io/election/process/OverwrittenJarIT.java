@@ -140,6 +140,7 @@ class OverwrittenJarIT {
     assertThat(run.exitCode()).as(run.errors()).isEqualTo(1);
     assertThat(run.errors().lines())
         .allMatch(line -> line.startsWith("election: "))
+        .noneMatch(line -> line.contains("class path"))
         .filteredOn(line -> line.contains(CANNOT_LOAD))
         .hasSize(1);
   }

@@ -7,6 +7,7 @@ import io.election.cli.output.ExitCode;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IExitCodeGenerator;
 
 /**
  * Ends {@code run} when one of its threads cannot load a class, as after its jar was overwritten
@@ -27,7 +28,9 @@ final class LinkageExit {
           ForwardedSignals.class,
           Guard.class,
           DaemonThreads.class,
-          CommandFailure.class);
+          CommandFailure.class,
+          // Picocli needs it after the command has returned.
+          IExitCodeGenerator.class);
 
   private final Notices notices;
   private final @Nullable UncaughtExceptionHandler earlier =
