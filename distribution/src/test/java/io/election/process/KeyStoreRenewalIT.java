@@ -129,6 +129,18 @@ class KeyStoreRenewalIT {
     }
   }
 
+  @Test
+  @Tag("long")
+  void anAliasWithoutItsPasswordIsExplained() throws Exception {
+    store("p12", Map.of("first", renewed));
+    try (LoggedProcess node = launch("p12", "quarkus.tls.peers.key-store.p12.alias=first")) {
+      assertThat(node.exitCode()).isEqualTo(1);
+      assertThat(node.errors())
+          .containsOnlyOnce("needs quarkus.tls.peers.key-store.p12.alias-password")
+          .doesNotContain("NullPointerException");
+    }
+  }
+
   private Identity expiringIn(int minutes) {
     return authority.issue(
         "CN=a member",
@@ -160,6 +172,12 @@ class KeyStoreRenewalIT {
   }
 
   private LoggedProcess start(String format, String... more) {
+    LoggedProcess node = launch(format, more);
+    node.awaitOutput("Listening on");
+    return node;
+  }
+
+  private LoggedProcess launch(String format, String... more) {
     authority.write(directory.resolve("ca.crt"));
     String[] settings =
         Stream.concat(
@@ -172,9 +190,7 @@ class KeyStoreRenewalIT {
                 Stream.of(more))
             .map(setting -> "-D" + setting)
             .toArray(String[]::new);
-    LoggedProcess node = NodeJar.run(directory, NodeJar.node(1, List.of(port), settings));
-    node.awaitOutput("Listening on");
-    return node;
+    return NodeJar.run(directory, NodeJar.node(1, List.of(port), settings));
   }
 
   private void awaitShown(Identity identity) {

@@ -137,10 +137,30 @@ public final class TlsFiles {
     try {
       check(TextFile::read);
       pairs.stream().filter(pair -> !pair.hasPassword()).forEach(TlsFiles::checkChainAndKey);
-      return Optional.empty();
+      return aliasWithoutPassword("key-store.p12").or(() -> aliasWithoutPassword("key-store.jks"));
     } catch (IllegalArgumentException unusable) {
       return Optional.ofNullable(unusable.getMessage());
     }
+  }
+
+  /** Quarkus does not try the store's password on the key that an alias chooses. */
+  private Optional<String> aliasWithoutPassword(String store) {
+    if (!isSet(store + ".alias")
+        || !isSet(store + ".password")
+        || isSet(store + ".alias-password")
+        || isSet("key-store.credentials-provider.name")) {
+      return Optional.empty();
+    }
+    String alias = prefix + store + ".alias";
+    return Optional.of(
+        alias
+            + " needs "
+            + alias
+            + "-password; set it to the key's password, which is usually the store's");
+  }
+
+  private boolean isSet(String key) {
+    return config.getOptionalValue(prefix + key, String.class).isPresent();
   }
 
   private static void checkChainAndKey(Pair pair) {
