@@ -12,7 +12,7 @@ import io.election.api.LockKey;
 import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Body;
-import io.election.layers.calls.Callers;
+import io.election.layers.calls.CallerKinds;
 import io.election.layers.calls.NeighbourTable;
 import io.election.layers.calls.ThreadTransactions;
 import io.smallrye.config.inject.ConfigExtension;
@@ -408,7 +408,9 @@ class CdiNeighboursTest {
       assertThat(bean(Elections.class).election("reports").awaitLeadership(Duration.ofMinutes(1)))
           .isPresent();
 
-      table().assertBodiesNeverOverlap(new Callers(bean(Elections.class), ThreadTransactions::run));
+      table()
+          .assertBodiesNeverOverlap(
+              new CallerKinds(bean(Elections.class), ThreadTransactions::run));
       for (int call = 0; call < 2; call++) {
         await(bean(Shop.class).future());
         await(bean(Shop.class).slowStage());

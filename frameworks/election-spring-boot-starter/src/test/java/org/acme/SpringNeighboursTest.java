@@ -16,7 +16,7 @@ import io.election.api.LockKey;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import io.election.layers.calls.Body;
-import io.election.layers.calls.Callers;
+import io.election.layers.calls.CallerKinds;
 import io.election.layers.calls.NeighbourTable;
 import io.election.layers.calls.Race;
 import jakarta.jms.Message;
@@ -115,7 +115,7 @@ class SpringNeighboursTest {
     Executor taskExecutor() {
       Executor threads = new SimpleAsyncTaskExecutor();
       return task -> {
-        Race race = Callers.raceOfThisThread().orElseGet(() -> new Race(Race.Order.UNFORCED));
+        Race race = CallerKinds.raceOfThisThread().orElseGet(() -> new Race(Race.Order.UNFORCED));
         threads.execute(
             () -> {
               race.holdBody();
@@ -659,10 +659,10 @@ class SpringNeighboursTest {
         .assertRefusals(beans -> refusal(() -> start(beans.toArray(Class<?>[]::new))));
   }
 
-  static Callers callers(ApplicationContext context) {
+  static CallerKinds callers(ApplicationContext context) {
     TransactionTemplate transaction =
         new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
-    return new Callers(
+    return new CallerKinds(
         context.getBean(Elections.class),
         work -> transaction.executeWithoutResult(status -> work.run()));
   }

@@ -277,7 +277,7 @@ public final class ApplicationElections {
     GuardedMethod.Around fence =
         method.isFenced()
             ? fences.around(method.method(), method.election(), method.rules(), hooking.get())
-            : (call, body) -> body.call();
+            : null;
     return new GuardedMethod(method, election, locks, fence);
   }
 

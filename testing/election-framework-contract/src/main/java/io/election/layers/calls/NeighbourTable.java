@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * never overlap, one warning names the method and the remedy, or the start is refused. A counter in
  * the {@link Body} judges the overlap, and not the state of the lock.
  *
- * <p>A row that names its lock is played by each of the {@link Callers}. It also fails if a call is
- * refused, or if the lock stays busy afterwards.
+ * <p>A row that names its lock is played by each of the {@link CallerKinds}. It also fails if a
+ * call is refused, or if the lock stays busy afterwards.
  *
  * <p>The rows share one application and run at the same time, so each needs a lock of its own.
  */
@@ -55,7 +55,7 @@ public final class NeighbourTable {
   }
 
   private final List<Excluding> excluding = new ArrayList<>();
-  private final List<Callers.Row> called = new ArrayList<>();
+  private final List<CallerKinds.Row> called = new ArrayList<>();
   private final List<Told> warned = new ArrayList<>();
   private final List<Told> refused = new ArrayList<>();
 
@@ -83,19 +83,20 @@ public final class NeighbourTable {
 
   /** Adds a row for each caller, whose body begins inside the call and ends with the result. */
   public NeighbourTable returnsLater(String name, String lock, Start start) {
-    called.add(new Callers.Row(name, lock, List.of(Order.UNFORCED), start));
+    called.add(new CallerKinds.Row(name, lock, List.of(Order.UNFORCED), start));
     return this;
   }
 
   /** Adds a row for each caller, whose body runs on an executor, in both orders of its race. */
   public NeighbourTable races(String name, String lock, Start start) {
-    called.add(new Callers.Row(name, lock, List.of(Order.BODY_FIRST, Order.RETURN_FIRST), start));
+    called.add(
+        new CallerKinds.Row(name, lock, List.of(Order.BODY_FIRST, Order.RETURN_FIRST), start));
     return this;
   }
 
   /** The same for a method without a result, whose body waits for a holder that calls it. */
   public NeighbourTable follows(String name, String lock, Caller caller) {
-    called.add(new Callers.Row(name, lock, List.of(Order.RETURN_FIRST), withoutResult(caller)));
+    called.add(new CallerKinds.Row(name, lock, List.of(Order.RETURN_FIRST), withoutResult(caller)));
     return this;
   }
 
@@ -135,7 +136,7 @@ public final class NeighbourTable {
   }
 
   /** The same, and plays each row that names its lock with each of these callers. */
-  public void assertBodiesNeverOverlap(Callers callers) {
+  public void assertBodiesNeverOverlap(CallerKinds callers) {
     assertThat(called).isNotEmpty();
     assertNone(atOnce(Stream.concat(plays(), called.stream().map(row -> () -> callers.play(row)))));
   }

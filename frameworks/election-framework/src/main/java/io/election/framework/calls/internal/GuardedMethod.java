@@ -53,7 +53,7 @@ public final class GuardedMethod {
   private final @Nullable Duration wait;
   private final @Nullable MethodKey key;
   private final Locks locks;
-  private final Around around;
+  private final @Nullable Around around;
 
   /** Runs the body of a call that leads, as a fence does. */
   public interface Around {
@@ -61,8 +61,9 @@ public final class GuardedMethod {
     @Nullable Object run(GuardedCall call, Callable<@Nullable Object> body) throws Exception;
   }
 
-  /** Guards a method that has passed the rules. */
-  public GuardedMethod(GuardDeclaration declared, Election election, Locks locks, Around around) {
+  /** Guards a method that has passed the rules. Only a fenced one has something around its body. */
+  public GuardedMethod(
+      GuardDeclaration declared, Election election, Locks locks, @Nullable Around around) {
     Method method = declared.method();
     LeaderOnlyRules rules = declared.rules();
     this.description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
@@ -212,7 +213,8 @@ public final class GuardedMethod {
     if (!call.leads()) {
       return call.endAfter(() -> onFollower(call), false);
     }
-    GuardedCall.Work<@Nullable Object, Exception> work = () -> around.run(call, body);
+    GuardedCall.Work<@Nullable Object, Exception> work =
+        around == null ? body::call : () -> around.run(call, body);
     return call.endAfter(() -> call.proceed(work), call.holdsName() && returnsStage);
   }
 

@@ -18,7 +18,7 @@ import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.log.LogQueue;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Body;
-import io.election.layers.calls.Callers;
+import io.election.layers.calls.CallerKinds;
 import io.election.layers.calls.NeighbourTable;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InterceptionProxy;
@@ -810,7 +810,7 @@ class NeighboursTest {
 
   @Test
   void bodiesNeverOverlap() {
-    table().assertBodiesNeverOverlap(new Callers(bean(Elections.class), shop()::inTransaction));
+    table().assertBodiesNeverOverlap(new CallerKinds(bean(Elections.class), shop()::inTransaction));
     // The warning of this row comes with its first call.
     RestAssured.post("/shop/streamed").then().statusCode(200);
   }

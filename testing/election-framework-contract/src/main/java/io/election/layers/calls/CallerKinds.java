@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The second dimension of a {@link NeighbourTable}: what surrounds the call of a row. */
-public final class Callers {
+public final class CallerKinds {
   private static final Duration STAY = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final ThreadLocal<@Nullable Race> CALLING = new ThreadLocal<>();
@@ -61,7 +61,7 @@ public final class Callers {
    *
    * @param transaction runs work in a transaction of the calling thread
    */
-  public Callers(Elections elections, Consumer<Runnable> transaction) {
+  public CallerKinds(Elections elections, Consumer<Runnable> transaction) {
     this.elections = elections;
     this.transaction = transaction;
   }
