@@ -28,7 +28,7 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-cdi</artifactId>
-      <version>1.0.0</version>
+      <version>1.1.0</version>
     </dependency>
   </dependencies>
 

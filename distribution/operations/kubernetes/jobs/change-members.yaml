@@ -27,7 +27,7 @@ spec:
       containers:
         - name: members
           # The image that the nodes have.
-          image: registry.example.org/platform/election:1.0.0
+          image: registry.example.org/platform/election:1.1.0
           # Or: [members, init], [members, remove, "4"]
           args: [members, add, "4=election-4.election:7101"]
           env:

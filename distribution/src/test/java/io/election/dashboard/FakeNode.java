@@ -272,7 +272,7 @@ final class FakeNode {
               .put("leaseRemainingMs", leads && !drains ? LEASE_MS - sinceHeartbeat : 0)
               .put("paused", paused)
               .put("storage", "file")
-              .put("version", "1.0.0")
+              .put("version", "1.1.0")
               .putNull("impediment");
       if (warning != null) {
         json.putArray("warnings").add(warning);
