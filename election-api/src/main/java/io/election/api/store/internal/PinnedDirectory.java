@@ -9,6 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.ProviderMismatchException;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -176,6 +177,9 @@ public final class PinnedDirectory implements AutoCloseable {
       }
       change.make(open);
       return true;
+    } catch (ProviderMismatchException wrapped) {
+      // A file system that wraps another one may return that one's stream.
+      return false;
     }
   }
 

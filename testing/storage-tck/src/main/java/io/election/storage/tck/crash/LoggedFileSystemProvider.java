@@ -19,7 +19,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.spi.FileSystemProvider;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 
@@ -110,19 +109,7 @@ final class LoggedFileSystemProvider extends FileSystemProvider {
   @Override
   public DirectoryStream<Path> newDirectoryStream(
       Path directory, DirectoryStream.Filter<? super Path> filter) throws IOException {
-    DirectoryStream<Path> stream = real.newDirectoryStream(unwrap(directory), filter);
-    // A SecureDirectoryStream could change files without an entry in the log.
-    return new DirectoryStream<>() {
-      @Override
-      public Iterator<Path> iterator() {
-        return stream.iterator();
-      }
-
-      @Override
-      public void close() throws IOException {
-        stream.close();
-      }
-    };
+    return real.newDirectoryStream(unwrap(directory), filter);
   }
 
   @Override
