@@ -3,12 +3,12 @@ package io.election.jdbc;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
+import io.election.api.internal.TokenNotSeenException;
 import io.election.api.lease.LeaseException;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -39,13 +39,12 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
       // The row has had this token, so no reset of the tokens explains a higher one.
       requireLatest(seen, () -> false);
       if (!seen.equals(Optional.of(token))) {
-        throw new SQLTransactionRollbackException(
+        throw new TokenNotSeenException(
             "the transaction is older than the fence of "
                 + name
                 + ", or that row of "
                 + table.shown()
-                + " was reset; repeat the call",
-            "40001");
+                + " was reset; repeat the call");
       }
     } catch (SQLException failure) {
       fences.forget(name);

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceRollbacks;
+import io.election.api.internal.TokenNotSeenException;
 import io.election.fixtures.LogLines;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class FenceRollbacksTest {
       failWith(new NotLeaderException("first"));
       nanos.addAndGet(Duration.ofSeconds(59).toNanos());
       failWith(new NotLeaderException("second"));
-      failWith(new SQLException("too old", "40001"));
+      failWith(new TokenNotSeenException("too old"));
       nanos.addAndGet(Duration.ofSeconds(1).toNanos());
       failWith(new NotLeaderException("fourth"));
 
@@ -48,10 +50,11 @@ class FenceRollbacksTest {
   }
 
   @Test
-  void commitsAndOutagesDoNotCount() throws SQLException {
+  void commitsOutagesAndConflictsDoNotCount() throws SQLException {
     Fence open = connection -> {};
     rollbacks.watch(open).check(null);
     failWith(new SQLException("the connection is closed", "08003"));
+    failWith(new SQLTransactionRollbackException("could not serialize access", "40001"));
 
     assertThat(FenceRollbacks.count()).isEqualTo(before);
     assertThat(rollbacks.watch(open)).isEqualTo(rollbacks.watch(open));

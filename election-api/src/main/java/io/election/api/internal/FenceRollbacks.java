@@ -65,15 +65,9 @@ public final class FenceRollbacks {
     public void check(Connection connection) throws SQLException {
       try {
         fence.check(connection);
-      } catch (NotLeaderException refusal) {
+      } catch (NotLeaderException | TokenNotSeenException refusal) {
         rollbacks.report(refusal);
         throw refusal;
-      } catch (SQLException failure) {
-        // The transaction does not see the fence's token. Other failures are the database's.
-        if ("40001".equals(failure.getSQLState())) {
-          rollbacks.report(failure);
-        }
-        throw failure;
       }
     }
   }
