@@ -50,7 +50,7 @@ public record KeyMark(Class<?> bean, Method method, int index, List<String> prop
           ? Stream.empty()
           : Stream.of(type.getDeclaredMethods())
               .filter(method -> method.getParameterCount() > 0 && !method.isSynthetic());
-    } catch (NoClassDefFoundError optionalDependency) {
+    } catch (LinkageError optionalDependency) {
       return Stream.empty();
     }
   }
