@@ -139,9 +139,7 @@ final class BootBuild {
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
       copyTestsOfStarter("org/acme", project);
-      copy(
-          TESTS_OF_STARTER.resolveSibling("resources/META-INF/spring.binders"),
-          project.resolve("src/test/resources/META-INF"));
+      copyResourcesOfStarter(project.resolve("src/test/resources"));
     } else if (variant.kind() == Kind.EXECUTOR_TEST) {
       for (String test : List.of("Contexts.java", "ClosedExecutorTest.java")) {
         copy(
@@ -186,6 +184,15 @@ final class BootBuild {
         if (!REACTOR_ONLY.matcher(Files.readString(test)).find()) {
           copy(test, project.resolve("src/test/java").resolve(folder));
         }
+      }
+    }
+  }
+
+  private static void copyResourcesOfStarter(Path folder) throws IOException {
+    Path resources = TESTS_OF_STARTER.resolveSibling("resources");
+    try (Stream<Path> files = Files.walk(resources)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        copy(file, folder.resolve(resources.relativize(file)).getParent());
       }
     }
   }
