@@ -12,6 +12,11 @@
     </or>
   </condition>
 
+  <!-- After Java 17, the build leaves out the tests that install a security manager. -->
+  <condition property="unreported.tags" value="long|pictures" else="long|pictures|security-manager">
+    <equals arg1="${java.specification.version}" arg2="17"/>
+  </condition>
+
   <target name="require-reports" unless="partial.run">
     <delete>
       <fileset dir="${project.build.directory}" includes="*-reports/TEST-*.xml">
@@ -30,7 +35,7 @@
         </or>
         <none>
           <containsregexp expression="^(public )?(abstract class|@?interface) "/>
-          <containsregexp expression='^@Tag\("(long|pictures)"\)'/>
+          <containsregexp expression='^@Tag\("(${unreported.tags})"\)'/>
           <present targetdir="${project.build.directory}">
             <packagemapper from="*.java" to="surefire-reports/TEST-*.xml"/>
           </present>
