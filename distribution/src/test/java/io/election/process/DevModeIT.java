@@ -31,6 +31,11 @@ class DevModeIT {
   private static final String LEADS = "leads in term \\d+: ";
   private static final int PORT = Ports.consecutive(1).get(0);
 
+  /** From Java 24 on, the JVM prints these four lines about a library in Maven's own directory. */
+  private static final String WARNING_ABOUT_MAVEN =
+      "WARNING: A terminally deprecated method in sun\\.misc\\.Unsafe .*\\R+"
+          + "WARNING: .*maven[^/]*/lib/[^/]*\\.jar\\)(\\R+WARNING: .*){2}";
+
   /** The first start compiles everything. */
   private static final Duration PATIENCE = LoggedProcess.PATIENCE.multipliedBy(5);
 
@@ -143,7 +148,7 @@ class DevModeIT {
   }
 
   private static void assertNoComplaint(Terminal terminal) {
-    assertThat(terminal.text().lines())
+    assertThat(terminal.text().replaceAll(WARNING_ABOUT_MAVEN, "").lines())
         .filteredOn(line -> line.matches(".*(WARN|ERROR|\\(y/n|unrecommended usage).*"))
         .isEmpty();
   }
