@@ -86,6 +86,7 @@ class Boot4NeighboursTest {
                 Shop.class,
                 SharedLimit.class),
             "election.engine=jdbc",
+            "election.client.ttl=" + NeighbourTable.TTL,
             "election.call-wait=60s");
     Shop shop = context.getBean(Shop.class);
     NeighbourTable table =

@@ -26,6 +26,7 @@ class KotlinNeighboursTest {
             .toList(),
         "election.engine=jdbc",
         "election.campaign=always",
+        "election.client.ttl=" + NeighbourTable.TTL,
         "election.call-wait=60s");
   }
 

@@ -257,6 +257,7 @@ class LibraryNeighboursTest {
             "--server.address=127.0.0.1",
             "--server.port=0",
             "--election.engine=jdbc",
+            "--election.client.ttl=" + NeighbourTable.TTL,
             "--election.call-wait=60s",
             "--resilience4j.retry.instances.retry.max-attempts=2",
             "--resilience4j.retry.instances.retry.wait-duration=10ms",

@@ -403,6 +403,7 @@ class CdiNeighboursTest {
                   Intercepting.class,
                   Keeper.class),
               "election.engine=own-jobs",
+              "election.client.ttl=" + NeighbourTable.TTL,
               "election.call-wait=2m",
               "cdi.application.name=shop");
       assertThat(bean(Elections.class).election("reports").awaitLeadership(Duration.ofMinutes(1)))

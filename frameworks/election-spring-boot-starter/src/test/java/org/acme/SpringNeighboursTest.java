@@ -523,6 +523,7 @@ class SpringNeighboursTest {
         Stream.concat(Stream.of(Contexts.Real.class, Infrastructure.class), Stream.of(beans))
             .toList(),
         "election.engine=jdbc",
+        "election.client.ttl=" + NeighbourTable.TTL,
         "election.call-wait=60s");
   }
 

@@ -30,6 +30,12 @@ public final class NeighbourTable {
   /** The key that the rows of {@link #blocksKey} pass. */
   public static final long KEY = 42;
 
+  /**
+   * The ttl of a table's application. The client warns if its JVM pauses for half a ttl during a
+   * call, and a garbage collection on a busy machine can take half of the default.
+   */
+  public static final String TTL = "60s";
+
   private static final int CALLERS = 3;
   private static final Duration STAY = Duration.ofMillis(200);
   private static final Duration PATIENCE = Duration.ofMinutes(2);

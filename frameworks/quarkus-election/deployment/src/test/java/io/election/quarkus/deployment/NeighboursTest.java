@@ -110,6 +110,7 @@ class NeighboursTest {
           .setForcedDependencies(
               List.of(Dependency.of("io.quarkus", "quarkus-narayana-jta", Version.getVersion())))
           .overrideConfigKey("%test.election.engine", "own-jobs")
+          .overrideConfigKey("election.client.ttl", NeighbourTable.TTL)
           .overrideConfigKey("election.call-wait", "2m")
           .overrideConfigKey("election.cancelled-call-time", "2m")
           .overrideConfigKey("quarkus.arc.remove-unused-beans", "none")
