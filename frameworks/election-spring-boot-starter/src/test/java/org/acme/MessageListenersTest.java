@@ -11,6 +11,8 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.admin.ElectionAdmin;
 import io.election.framework.ElectionHealth;
 import io.election.test.FakeElection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -139,6 +141,50 @@ class MessageListenersTest extends ListenerTestBase {
 
     assertThat(ofOld.handled).containsExactly("0");
     awaitHandled(next, 1, 10);
+  }
+
+  /** At a shutdown, Spring's stop of the container can come just before that of Election. */
+  static class StoppedTwice extends Implementing {
+    @Bean
+    static DefaultMessageListenerContainer own(
+        MessageListener listener, Seen seen, @Value("${queue}") String queue) {
+      var container =
+          new DefaultMessageListenerContainer() {
+            @Override
+            protected void doInvokeListener(MessageListener invoked, Message message)
+                throws JMSException {
+              seen.received.add(text(message));
+              seen.gate.join();
+              super.doInvokeListener(invoked, message);
+            }
+
+            @Override
+            public void stop(Runnable callback) {
+              super.stop(() -> {});
+              super.stop(callback);
+            }
+          };
+      container.setConnectionFactory(CONNECTIONS);
+      container.setDestinationName(queue);
+      container.setupMessageListener(listener);
+      return container;
+    }
+  }
+
+  @Test
+  void currentMessageIsHandledIfAnotherStopComesFirst() {
+    send(0, 1);
+    var context = start(StoppedTwice.class);
+    FakeElection election = context.getBean(FakeElection.class);
+    seen(context).gate = gate;
+    election.grant();
+    await("a message is taken", () -> !seen(context).received.isEmpty());
+
+    election.revoke();
+    gate.complete(null);
+
+    await("the consumer has left", () -> subscribers() == 0);
+    assertThat(seen(context).handled).containsExactly("0");
   }
 
   @Test

@@ -16,7 +16,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -168,21 +168,22 @@ final class LeaderConsumer implements LeaderTask {
       isWanted = true;
       mayHoldMessage = true;
       LOG.log(Level.INFO, "stopping the consumer of " + description);
-      AtomicBoolean stopped = new AtomicBoolean();
-      BooleanSupplier hasStopped = () -> stopped.get() || container.hasStoppedSilently();
+      AtomicReference<@Nullable Thread> reporter = new AtomicReference<>();
       await(TIME_TO_END_START, () -> !container.lacksDirectConsumers());
       isStopping = true;
       try {
         isTellingConsumers = container.isKafka();
-        lifecycle.stop(() -> stopped.set(true));
+        lifecycle.stop(() -> reporter.set(Thread.currentThread()));
         isTellingConsumers = false;
-        await(drainTimeout, hasStopped);
+        await(drainTimeout, () -> reporter.get() != null || container.hasStoppedSilently());
       } finally {
         isTellingConsumers = false;
         isStopping = false;
         container.closeAfterMessage(false);
       }
-      mayHoldMessage = !hasStopped.getAsBoolean();
+      // If Spring's stop has come first, the container reports at once and on this thread.
+      boolean hasDrained = reporter.get() != null && !Thread.currentThread().equals(reporter.get());
+      mayHoldMessage = !hasDrained && !container.hasStoppedSilently();
     }
   }
 
