@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -17,6 +18,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,21 +54,28 @@ class KafkaListenersTest {
   static class Topic {
     final List<MockConsumer<String, String>> consumers = new CopyOnWriteArrayList<>();
     final List<String> handled = new CopyOnWriteArrayList<>();
+    volatile Runnable beforeRecord = () -> {};
     volatile Runnable afterRecord = () -> {};
     volatile long committedOffset;
 
     @Bean
     ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
-        @Value("${factory:client.id=shop}") String setting) {
+        @Value("${factory:client.id=shop}") String setting,
+        @Value("${twice:false}") boolean stopsTwice) {
       String[] parts = setting.split("=", 2);
       var factory =
           new ConcurrentKafkaListenerContainerFactory<String, String>() {
             @Override
             protected ConcurrentMessageListenerContainer<String, String> createContainerInstance(
                 KafkaListenerEndpoint endpoint) {
-              return new SlowToStop(getConsumerFactory());
+              return new SlowToStop(getConsumerFactory(), stopsTwice);
             }
           };
+      factory.setRecordInterceptor(
+          (record, consumer) -> {
+            beforeRecord.run();
+            return record;
+          });
       factory.setConsumerFactory(
           new DefaultKafkaConsumerFactory<String, String>(Map.of(parts[0], parts[1])) {
             @Override
@@ -118,8 +127,19 @@ class KafkaListenersTest {
    * Any such container reports its stop before it tells its consumers, and this one long before.
    */
   private static final class SlowToStop extends ConcurrentMessageListenerContainer<String, String> {
-    SlowToStop(ConsumerFactory<? super String, ? super String> consumers) {
+    private final boolean stopsTwice;
+
+    SlowToStop(ConsumerFactory<? super String, ? super String> consumers, boolean stopsTwice) {
       super(consumers, new ContainerProperties("orders"));
+      this.stopsTwice = stopsTwice;
+    }
+
+    @Override
+    public void stop(Runnable callback) {
+      if (stopsTwice) {
+        super.stop(() -> {});
+      }
+      super.stop(callback);
     }
 
     @Override
@@ -177,6 +197,29 @@ class KafkaListenersTest {
     assertThat(topic.handled).containsExactly("0", "1", "2", "3", "4");
     assertThat(logged(output, "cannot hand over")).isEmpty();
     assertThat(logged(output, "internals")).isEmpty();
+  }
+
+  @Test
+  void currentRecordIsHandledIfAnotherStopComesFirst() {
+    var context = contexts.start(with(OnMethod.class), "twice=true");
+    Topic topic = context.getBean(Topic.class);
+    FakeElection election = context.getBean(FakeElection.class);
+    AtomicBoolean isTaken = new AtomicBoolean();
+    AtomicBoolean hasStopped = new AtomicBoolean();
+    topic.beforeRecord =
+        () -> {
+          isTaken.set(true);
+          await("both stops have returned", hasStopped::get);
+        };
+    election.grant();
+    await("a record is taken", isTaken::get);
+
+    election.revoke();
+    hasStopped.set(true);
+
+    await("the consumer has left", topic.consumers.get(0)::closed);
+    assertThat(topic.committedOffset).isOne();
+    assertThat(topic.handled).containsExactly("0");
   }
 
   @ParameterizedTest
