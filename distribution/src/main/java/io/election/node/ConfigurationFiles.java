@@ -98,7 +98,10 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
     builder.getSources().removeIf(source -> replaced.equals(source.getName()));
     builder.withSources((ConfigSourceFactory) context -> refusing(() -> locations(context)));
     builder.withInterceptors(
-        new RoleLists(), MovedDataDirectory.interceptor(), ConfigurationFiles::withLocationsAsUris);
+        new RoleLists(),
+        new TlsVersions(),
+        MovedDataDirectory.interceptor(),
+        ConfigurationFiles::withLocationsAsUris);
   }
 
   /**

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with BoringSSL. {@code .ci/long boringssl} also runs the other tests of TLS with it. */
 @EnabledOnOs(OS.LINUX)
@@ -50,7 +52,6 @@ class NativeTlsIT {
         Stream.of(
             "election.security.tls-configuration=peers",
             "election.security.protect-reads=true",
-            "quarkus.tls.peers.protocols=" + String.join(",", PROTOCOLS),
             "quarkus.tls.peers.key-store.pem.0.cert=node-1.crt",
             "quarkus.tls.peers.key-store.pem.0.key=node-1.key",
             "quarkus.tls.peers.trust-store.pem.certs=members.crt,staff.crt",
@@ -128,8 +129,21 @@ class NativeTlsIT {
     try (LoggedProcess node = start("election.security.native-tls=false")) {
       node.awaitOutput("Listening on");
 
-      assertThat(status(clientOf(staff), "TLSv1.3")).isEqualTo("200");
+      assertThat(PROTOCOLS).map(protocol -> status(clientOf(staff), protocol)).containsOnly("200");
       assertThat(libraries(node)).doesNotContain("tcnative");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("long")
+  void configuredProtocolsReplaceTheDefault(boolean isNative) {
+    try (LoggedProcess node =
+        start("election.security.native-tls=" + isNative, "quarkus.tls.peers.protocols=TLSv1.3")) {
+      node.awaitOutput("Listening on");
+
+      assertThat(status(clientOf(staff), "TLSv1.3")).isEqualTo("200");
+      assertThat(status(clientOf(staff), "TLSv1.2")).isEqualTo("refused");
     }
   }
 
