@@ -402,7 +402,8 @@ interface ElectionKeys {
 
     /**
      * On Payara, plain JDBC connections join each transaction of a fenced call. {@code false} lets
-     * such a call use a second data source without XA, but then only JPA and EJBs are fenced.
+     * such a call from an EJB use a second data source without XA, but then only JPA and EJBs are
+     * fenced.
      */
     // Spring: unused
     @WithDefault("true")
