@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,16 +70,19 @@ class StoryIT {
         leader = next;
       }
 
-      int third = leader.nodeId();
-      kill(third, cluster, running, storage, observer);
+      long lastTerm = kill(leader.nodeId(), cluster, running, storage, observer);
       observer.await(
           "both survivors gave their leader up",
           answers -> answers.size() == running.size() && nobodyIsFollowed(answers));
-      Map<Integer, Long> terms = termByNode(observer.look());
+      // H5: the crash notification begins one term without a pre-vote, and may still be on its way.
+      long highest =
+          observer.look().stream().mapToLong(NodeAnswer::term).reduce(lastTerm + 1, Math::max);
       observer.watch(
           Duration.ofSeconds(5),
-          answers -> nobodyLeads(answers) && termByNode(answers).equals(terms),
-          "V2: a minority never leads and its term stays");
+          answers ->
+              answers.size() == running.size()
+                  && answers.stream().noneMatch(node -> node.isLeader() || node.term() > highest),
+          "V2: a minority never leads, and begins no term after " + highest);
 
       List<Integer> dead = new ArrayList<>(ALL);
       dead.removeAll(running);
@@ -115,7 +117,8 @@ class StoryIT {
     }
   }
 
-  private void kill(
+  /** Returns the term that the node has stored. */
+  private long kill(
       int node,
       LoggedProcess cluster,
       Set<Integer> running,
@@ -127,17 +130,18 @@ class StoryIT {
         "node " + node + " is dead",
         answers -> answers.stream().noneMatch(answer -> answer.nodeId() == node));
     running.remove(node);
-    checkStore(node, storage, observer);
+    return checkStore(node, storage, observer);
   }
 
   /** T1, T3: what a dead node stored is no older than what it said. */
-  private void checkStore(int node, String storage, ClusterObserver observer)
+  private long checkStore(int node, String storage, ClusterObserver observer)
       throws StoreException {
     StoreLocation location =
         new StoreLocation("local", node, directory.resolve("data").resolve("node-" + node));
     try (ElectionStore store = factory(storage).open(location)) {
       PersistentState state = store.load().orElseThrow();
       observer.check(node, state.term(), Optional.ofNullable(state.votedFor()));
+      return state.term();
     }
   }
 
@@ -147,13 +151,5 @@ class StoryIT {
 
   private boolean nobodyIsFollowed(List<NodeAnswer> answers) {
     return answers.stream().noneMatch(answer -> answer.leaderId() != null);
-  }
-
-  private boolean nobodyLeads(List<NodeAnswer> answers) {
-    return answers.stream().noneMatch(NodeAnswer::isLeader);
-  }
-
-  private static Map<Integer, Long> termByNode(List<NodeAnswer> answers) {
-    return answers.stream().collect(Collectors.toMap(NodeAnswer::nodeId, NodeAnswer::term));
   }
 }
