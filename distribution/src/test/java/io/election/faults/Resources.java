@@ -23,21 +23,13 @@ import java.util.stream.Stream;
  */
 record Resources(long heapKiB, long threads, long files, long diskBytes) {
 
-  private static final Pattern USED = Pattern.compile("used (\\d+)K");
   private static final Pattern THREADS = Pattern.compile("(?m)^Threads:\\s+(\\d+)$");
 
   /** Looks at a node that is not stopped. Its heap is collected first. */
   static Resources of(Node node) {
     long pid = node.process().pid();
     try {
-      LocalHost.jcmd(pid, "GC.run");
-      long heap = 0;
-      // "def new generation", "tenured generation", "Metaspace": the first two are the heap.
-      String info = LocalHost.jcmd(pid, "GC.heap_info");
-      Matcher used = USED.matcher(info.substring(0, info.indexOf("Metaspace")));
-      while (used.find()) {
-        heap += Long.parseLong(used.group(1));
-      }
+      long heap = LocalHost.liveHeapKiB(pid);
       Path process = Path.of("/proc", String.valueOf(pid));
       Matcher threads = THREADS.matcher(Files.readString(process.resolve("status")));
       assertThat(threads.find()).as("the number of threads is found").isTrue();

@@ -59,18 +59,6 @@ final class LoadObserver {
     return number(Pattern.compile("\"term\":(\\d+)"), nodes.get(node, "/election"));
   }
 
-  /** The heap that is in use after a collection. */
-  private long heapKiB() throws Exception {
-    LocalHost.jcmd(nodes.pid(leader), "GC.run");
-    for (String line : LocalHost.jcmd(nodes.pid(leader), "GC.heap_info").lines().toList()) {
-      Matcher used = Pattern.compile("heap +total \\d+K, used (\\d+)K").matcher(line);
-      if (used.find()) {
-        return Long.parseLong(used.group(1));
-      }
-    }
-    return -1;
-  }
-
   private static long number(Pattern pattern, String status) {
     Matcher matcher = pattern.matcher(status);
     return matcher.find() ? Long.parseLong(matcher.group(1)) : -1;
@@ -93,7 +81,7 @@ final class LoadObserver {
         longestSilence,
         longestAnswerNanos / 1e6,
         cpu,
-        heapKiB() / 1024.0,
+        LocalHost.liveHeapKiB(nodes.pid(leader)) / 1024.0,
         resident);
   }
 }
