@@ -125,7 +125,7 @@ final class PeerClient implements AutoCloseable {
     options
         .setSslHandshakeTimeout(handshakeMillis)
         .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
-        // N31: this makes the hello longer than a client's, so that it waits in another line.
+        // N31: the hello then differs in length from a client's, and waits in another line.
         .setUseAlpn(tls.isPresent())
         .setAlpnVersions(List.of(HttpVersion.HTTP_1_1));
     // A silent peer keeps each connection for so long, and further calls must still find room.
