@@ -29,7 +29,9 @@ class ShopExampleIT {
   void testsOfTheShopPass(@TempDir Path directory) throws IOException {
     Path shop = copy(OutsideBuild.ROOT, directory);
 
-    new OutsideBuild(directory).run(shop, "test");
+    // The example asks for the newest Java, and `.ci/long java` runs this test on the oldest.
+    new OutsideBuild(directory)
+        .run(shop, "test", "-Dmaven.compiler.release=" + Runtime.version().feature());
 
     assertThat(shop.resolve("target/surefire-reports"))
         .isDirectoryContaining("glob:**LateInvoiceTest.txt");
