@@ -32,6 +32,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -148,6 +150,8 @@ class CallsOfJobsTest {
     assertThat(jobs.begun()).containsExactly("overlapping");
   }
 
+  /** Holds a scheduler thread while it waits, so the other job needs a second one. */
+  @ImportAutoConfiguration(TaskSchedulingAutoConfiguration.class)
   static class Nightly {
     private final CompletableFuture<Void> called = new CompletableFuture<>();
     @Autowired Kinds other;
@@ -177,6 +181,7 @@ class CallsOfJobsTest {
             "spring.application.name=shop",
             "spring.task.scheduling.pool.size=4");
 
+    assertThat(replica.getBean(ThreadPoolTaskScheduler.class).getPoolSize()).isGreaterThan(1);
     assertThat(replica.getBean(Nightly.class).called()).succeedsWithin(Contexts.PATIENCE);
   }
 
