@@ -621,8 +621,7 @@ class HeldEntitiesTest {
           assertThatIllegalStateException()
               .isThrownBy(() -> shop.sell(this::addSale))
               .withMessageContaining("Shop.sell() is refused: org.acme.HeldEntitiesTest$Item.sales")
-              .withMessageEndingWith(
-                  "load it only inside the lock, or flush and detach its entity first");
+              .withMessageEndingWith("load it only inside the lock");
           assertThat(unpaid.sales).hasSize(1);
           entities.detach(unpaid);
           shop.sell(this::addSale);

@@ -24,7 +24,7 @@ class JakartaEntitiesIT {
 
   private static final Path WORK = Path.of("target/jakarta-entities").toAbsolutePath();
   private static final String REFUSED =
-      "is refused: its caller has loaded org.acme.StockItem before the lock, and EclipseLink would keep its old values; load it only inside the lock, flush and detach it first, or give it a @Version";
+      "is refused: its caller has loaded org.acme.StockItem before the lock, and EclipseLink would keep its old values; load it only inside the lock, or give it a @Version";
 
   private static JakartaArchives archives;
 

@@ -83,7 +83,7 @@ final class EclipseLinkCaches {
             grant.call()
                 + " is refused: its caller has loaded "
                 + type.getJavaClassName()
-                + " before the lock, and EclipseLink would keep its old values; load it only inside the lock, flush and detach it first, or give it a @Version");
+                + " before the lock, and EclipseLink would keep its old values; load it only inside the lock, or give it a @Version");
       }
     }
   }

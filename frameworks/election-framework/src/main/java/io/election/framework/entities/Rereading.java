@@ -307,7 +307,7 @@ final class Rereading {
                 + unfit.name()
                 + " was loaded before the lock and differs from its rows, but cannot be read again, because "
                 + unfit.cause()
-                + "; load it only inside the lock, or flush and detach its entity first");
+                + "; load it only inside the lock");
       } else if (difference instanceof Clash clash && !isOwnRow(entry)) {
         if (!mayClash) {
           throw overwrites(clash.name());
