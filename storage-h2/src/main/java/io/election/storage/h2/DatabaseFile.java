@@ -73,8 +73,8 @@ final class DatabaseFile {
    */
   Connection connect(boolean mustExist) throws StoreException {
     JdbcDataSource source = new JdbcDataSource();
-    source.setURL(
-        "jdbc:h2:" + PinnedFileSystem.PREFIX + address + (mustExist ? ";IFEXISTS=TRUE" : ""));
+    String wrappers = PinnedFileSystem.PREFIX + ClosingFileSystem.PREFIX;
+    source.setURL("jdbc:h2:" + wrappers + address + (mustExist ? ";IFEXISTS=TRUE" : ""));
     return PinnedFileSystem.connect(directory, () -> connect(source, mustExist));
   }
 
@@ -82,7 +82,7 @@ final class DatabaseFile {
     Connection connection = null;
     boolean ready = false;
     try {
-      connection = source.getConnection();
+      connection = ClosingFileSystem.connect(source);
       new Schema(source, path).bringUpToDate(mustExist);
       ready = true;
       return connection;
