@@ -21,7 +21,7 @@
     <!-- Each starts Quarkus with a configuration of its own. -->
     <slow.tests>DashboardFilesTest,LongPartsTest,Metrics*Test,NodeHttpTest,OpenApi*Test,PageLogicTest</slow.tests>
     <smoke.its>LicensesIT,StoryIT</smoke.its>
-    <medium.tests>ModuleDependenciesTest</medium.tests>
+    <medium.tests>ModuleDependenciesTest,SignedRequestsTest</medium.tests>
     <!-- For the JVM of `mvn quarkus:dev`, whose start mostly loads classes. -Djvm.args replaces them. -->
     <jvm.args>-XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.args>
     <!-- The newest release whose every extension resolves. -->

@@ -16,6 +16,7 @@
   <properties>
     <module.name>engine.etcd</module.name>
     <slow.tests>CompanyProxyTest,EtcdFollowersTest,EtcdGuestTest,EtcdHoldingsTest,EtcdHostsTest,EtcdJobsTest,EtcdLeaseTest,EtcdLeasesTest,EtcdMarksTest,EtcdPackingTest,EtcdProxyTest,EtcdRecoveryTest,EtcdThreadsTest,EtcdCompactionTest</slow.tests>
+    <medium.tests>OldEtcdTest</medium.tests>
   </properties>
 
   <!-- A program without a BOM of its own gets the Netty of node.jar. -->
