@@ -18,7 +18,7 @@
     <slow.tests>*Test</slow.tests>
     <!-- The classes of the framework contract. -->
     <smoke.tests>Quarkus*Test</smoke.tests>
-    <medium.tests>QuarkusContractTest,QuarkusDrainTest,QuarkusJobContractTest,QuarkusExclusiveTest</medium.tests>
+    <medium.tests>QuarkusContractTest,QuarkusDrainTest,QuarkusJobContractTest,QuarkusExclusiveTest,QuarkusRefusedUseTest</medium.tests>
   </properties>
 
   <dependencies>
