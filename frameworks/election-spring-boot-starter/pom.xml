@@ -17,7 +17,7 @@
     <module.name>election.spring.boot.starter</module.name>
     <slow.tests>SpringKeyTest,SeveralKeysTest,SpringNeighboursTest,LockTableTest,LeaderListenerTest,JobThreadsAtStopTest,SpringFollowingTest,CallOrderTest,RefusalReasonTest,SpringKitTest,TestsOnOneDatabaseTest,PlainSpringTest,CallFaultsTest,SpringCombinationsTest,StatedWaitTest,UsualWaitTest,RefusalStatusTest,OuterTransactionTest,HeldEntitiesTest,LockedRowsTest,LockedSessionsTest,AdminTest,HeldKeysTest,ManyCallsTest,LockedEntitiesTest,StoredRowsTest,StoredFenceRowsTest,PinnedApplicationTest,JobsInCodeTest,JobMetersTest,KeepAliveTest,JobHistoryTest,ObservedRunsTest,SpringExclusiveTest,ChangedLibrariesTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,*ListenersTest,RolesTest,SchedulingTest,TestSupportTest,NamedJobsOnlyTest,StoppedContainersTest,UnhealthyReplicaTest</slow.tests>
     <smoke.tests>SpringContractTest,PinnedApplicationTest,StoredRowsTest,MessageListenersTest</smoke.tests>
-    <medium.tests>AwaitedTasksTest,CallsOfJobsTest,JobStartTest,JobsBesideProductionTest,MessageListenersTest,PinnedApplicationTest,SpringContractTest,StoredRowsTest,UnusableDatabaseTest</medium.tests>
+    <medium.tests>AwaitedTasksTest,CallsOfJobsTest,JobStartTest,JobsBesideProductionTest,MessageListenersTest,SpringContractTest,StoredRowsTest,UnusableDatabaseTest</medium.tests>
     <!-- The jar is compiled against the older line, and runs on both. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
