@@ -55,7 +55,7 @@ class DevelopersDayIT {
         Files.readString(Path.of("src/test/fence/quarkus-pom.xml"))
             .replaceFirst(
                 "<dependencies>",
-                "$0<dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit5</artifactId><scope>test</scope></dependency>"),
+                "$0<dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>"),
         "io.election:quarkus-election:${election.version}",
         "io.election:engine-jdbc:${election.version}",
         "io.quarkus:quarkus-rest",
