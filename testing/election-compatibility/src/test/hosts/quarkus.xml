@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The libraries against which HostVersionsTest links our classes. Add one if the test misses its classes. -->
+<!-- The libraries against which QuarkusVersionsTest links our classes. Add one if the test misses its classes. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.acme</groupId>
