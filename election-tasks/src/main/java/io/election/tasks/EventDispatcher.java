@@ -3,7 +3,9 @@ package io.election.tasks;
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderChanged;
 import io.election.api.LeadershipAcquired;
+import io.election.api.LeadershipAtRisk;
 import io.election.api.LeadershipLost;
+import io.election.api.MembersChanged;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.Survival;
@@ -104,12 +106,11 @@ final class EventDispatcher {
   }
 
   private void remember(ElectionEvent event) {
-    if (event instanceof LeaderChanged change) {
-      lastLeaderChange = change;
-    } else if (event instanceof LeadershipAcquired acquired) {
-      leadership = acquired;
-    } else if (event instanceof LeadershipLost) {
-      leadership = null;
+    switch (event) {
+      case LeaderChanged change -> lastLeaderChange = change;
+      case LeadershipAcquired acquired -> leadership = acquired;
+      case LeadershipLost _ -> leadership = null;
+      case LeadershipAtRisk _, MembersChanged _ -> {}
     }
   }
 

@@ -57,30 +57,46 @@ public final class HistoryRecorder {
   }
 
   synchronized void hear(JobEvent event) {
-    if (event instanceof JobEvent.CaughtUp late) {
-      caughtUp = late;
-    } else if (event instanceof JobEvent.Started run) {
-      Instant due = run.claim().due();
-      Instant first = caughtUp != null && caughtUp.due().equals(due) ? caughtUp.first() : due;
-      runs.put(run.request(), new Begun(run.claim(), first, run.atNanos(), true));
-    } else if (event instanceof JobEvent.StartedUnrecorded run) {
-      Claim claim = new Claim(run.due(), null, 1, "", 0, platform.wall());
-      runs.put(run.request(), new Begun(claim, run.due(), platform.nanos(), false));
-    } else if (event instanceof JobEvent.Missed miss) {
-      add(miss(miss.first(), miss.last(), miss.count(), miss.cause()));
-    } else if (event instanceof JobEvent.MissedUnrecorded miss && miss.total() > missed) {
-      remember(
-          miss(
-              miss.due(),
-              miss.due(),
-              (int) (miss.total() - missed),
-              "this replica did not lead then, and knows no other that did"));
-      missed = miss.total();
-    } else if (event instanceof JobEvent.Abandoned run) {
-      add(abandoned(run.claim(), null, "its replica stopped renewing the run"));
-    } else if (event instanceof JobEvent.Lost run) {
-      // Its code may never end.
-      add(abandoned(run.claim()));
+    switch (event) {
+      case JobEvent.CaughtUp late -> caughtUp = late;
+      case JobEvent.Started run -> {
+        Instant due = run.claim().due();
+        Instant first = caughtUp != null && caughtUp.due().equals(due) ? caughtUp.first() : due;
+        runs.put(run.request(), new Begun(run.claim(), first, run.atNanos(), true));
+      }
+      case JobEvent.StartedUnrecorded run -> {
+        Claim claim = new Claim(run.due(), null, 1, "", 0, platform.wall());
+        runs.put(run.request(), new Begun(claim, run.due(), platform.nanos(), false));
+      }
+      case JobEvent.Missed miss -> add(miss(miss.first(), miss.last(), miss.count(), miss.cause()));
+      case JobEvent.MissedUnrecorded miss when miss.total() > missed -> {
+        remember(
+            miss(
+                miss.due(),
+                miss.due(),
+                (int) (miss.total() - missed),
+                "this replica did not lead then, and knows no other that did"));
+        missed = miss.total();
+      }
+      case JobEvent.Abandoned run ->
+          add(abandoned(run.claim(), null, "its replica stopped renewing the run"));
+      case JobEvent.Lost run -> {
+        // Its code may never end.
+        add(abandoned(run.claim()));
+      }
+      case JobEvent.MissedUnrecorded _,
+          JobEvent.Refused _,
+          JobEvent.Reserve _,
+          JobEvent.Failed _,
+          JobEvent.FailedAttempt _,
+          JobEvent.Queued _,
+          JobEvent.Skipped _,
+          JobEvent.LeftToUnmarked _,
+          JobEvent.Rescheduled _,
+          JobEvent.Inherited _,
+          JobEvent.Stopped _,
+          JobEvent.LacksLeader _,
+          JobEvent.Problem _ -> {}
     }
   }
 

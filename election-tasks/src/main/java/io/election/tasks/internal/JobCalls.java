@@ -165,12 +165,17 @@ final class JobCalls {
             isUnderWay(job, true) || !job.isDrivenBy(driver)
                 ? null
                 : job.ask(JobMachine::nextCall).orElse(null);
-        if (call instanceof JobCall.Write write) {
-          sendWrite(job, write);
-          return true;
-        } else if (call instanceof JobCall.RaiseFence raise) {
-          raiseFence(job, raise);
-          return true;
+        switch (call) {
+          case JobCall.Write write -> {
+            sendWrite(job, write);
+            return true;
+          }
+          case JobCall.RaiseFence raise -> {
+            raiseFence(job, raise);
+            return true;
+          }
+          case JobCall.Read _ -> {}
+          case null -> {}
         }
       } catch (RuntimeException failure) {
         visits.wake(job);

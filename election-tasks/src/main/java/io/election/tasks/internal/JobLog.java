@@ -34,84 +34,90 @@ final class JobLog {
   void write(String id, JobSpec spec, JobEvent event) {
     Consumer<String> info = text -> platform.log(Level.INFO, "job " + id + " " + text, null);
     Consumer<String> warn = text -> platform.log(Level.WARNING, "job " + id + " " + text, null);
-    if (event instanceof JobEvent.CaughtUp late) {
-      info.accept("catches up on " + firings(late.first(), late.due()) + " with one run");
-    } else if (event instanceof JobEvent.Missed missed) {
-      warn.accept("missed " + firings(missed.first(), missed.last()) + ": " + missed.cause());
-    } else if (event instanceof JobEvent.MissedUnrecorded missed && missed.warns()) {
-      platform.log(
-          Level.WARNING,
-          spec.method()
-              + " missed its firing of "
-              + missed.due()
-              + ": this replica did not lead then, and knows no other that did ("
-              + missed.total()
-              + " missed since the start)",
-          null);
-    } else if (event instanceof JobEvent.Skipped skipped
-        && platform.nanos() - quietUntilNanos >= 0) {
-      quietUntilNanos = platform.nanos() + BETWEEN_SKIPS_NANOS;
-      warn.accept(
-          "skips "
-              + firings(skipped.first(), skipped.last())
-              + ", since its previous run had not ended; further skips within ten minutes are not logged");
-    } else if (event instanceof JobEvent.Inherited state) {
-      warn.accept(
-          "takes over the state of "
-              + state.from().stream()
-                  .map(
-                      record ->
-                          record.id() + (record.run() == null ? "" : " (whose run has not ended)"))
-                  .collect(Collectors.joining(" and "))
-              + ", since the beans or schedules of its method have changed"
-              + (state.isPaused() ? "; it is paused" : ""));
-    } else if (event instanceof JobEvent.Stopped run) {
-      warn.accept(
-          "abandons its run of "
-              + run.claim().due()
-              + ", which stopped because it had no lease; the firing is "
-              + (run.isRepeated() ? "repeated" : "not repeated"));
-    } else if (event instanceof JobEvent.FailedAttempt run) {
-      warn.accept(afterFailure(run, spec));
-    } else if (event instanceof JobEvent.Queued queue) {
-      platform.log(Level.WARNING, describe(queue), null);
-    } else if (event instanceof JobEvent.LacksLeader && !problems.admits(id)) {
-      problems.count(true);
-    } else if (event instanceof JobEvent.LacksLeader) {
-      warn.accept(
-          "does not run until a replica that has it leads "
-              + spec.election()
-              + "; if another service or role uses that election, give each its own name");
-    } else if (event instanceof JobEvent.Problem problem) {
-      if (isToBeNamed(id, problem.text().isPresent())) {
-        problem.text().ifPresentOrElse(warn, () -> info.accept("is on schedule again"));
+    switch (event) {
+      case JobEvent.CaughtUp(Instant first, Instant due) ->
+          info.accept("catches up on " + firings(first, due) + " with one run");
+      case JobEvent.Missed missed ->
+          warn.accept("missed " + firings(missed.first(), missed.last()) + ": " + missed.cause());
+      case JobEvent.MissedUnrecorded missed when missed.warns() ->
+          platform.log(
+              Level.WARNING,
+              spec.method()
+                  + " missed its firing of "
+                  + missed.due()
+                  + ": this replica did not lead then, and knows no other that did ("
+                  + missed.total()
+                  + " missed since the start)",
+              null);
+      case JobEvent.Skipped skipped when platform.nanos() - quietUntilNanos >= 0 -> {
+        quietUntilNanos = platform.nanos() + BETWEEN_SKIPS_NANOS;
+        warn.accept(
+            "skips "
+                + firings(skipped.first(), skipped.last())
+                + ", since its previous run had not ended; further skips within ten minutes are not logged");
       }
-    } else if (event instanceof JobEvent.LeftToUnmarked left) {
-      info.accept(
-          "does not catch up on "
-              + firings(left.first(), left.last())
-              + ", since a replica without job records led then");
-    } else if (event instanceof JobEvent.Rescheduled changed) {
-      info.accept(
-          "changes its schedule from '" + changed.before() + "' to '" + changed.after() + "'");
-    } else if (event instanceof JobEvent.Abandoned run) {
-      warn.accept(
-          "abandons its run of "
-              + run.claim().due()
-              + ", since replica "
-              + run.claim().replica()
-              + " stopped renewing it; the firing is "
-              + (run.isRepeated() ? "repeated" : "not repeated")
-              + (run.mayOverlap() ? ", and earlier runs may be unfinished" : ""));
-    } else if (event instanceof JobEvent.Lost run) {
-      warn.accept(
-          "has lost the lease of its run of "
-              + run.claim().due()
-              + (run.isByOperator()
-                  ? " to an operator, and interrupts the run"
-                  : ", which goes on; another replica may run the job meanwhile"));
-    } else if (event instanceof JobEvent.Refused refused && refused.isStoreFailing()) {
-      warn.accept("could not claim a firing, since the job store fails");
+      case JobEvent.Inherited state ->
+          warn.accept(
+              "takes over the state of "
+                  + state.from().stream()
+                      .map(
+                          record ->
+                              record.id()
+                                  + (record.run() == null ? "" : " (whose run has not ended)"))
+                      .collect(Collectors.joining(" and "))
+                  + ", since the beans or schedules of its method have changed"
+                  + (state.isPaused() ? "; it is paused" : ""));
+      case JobEvent.Stopped run ->
+          warn.accept(
+              "abandons its run of "
+                  + run.claim().due()
+                  + ", which stopped because it had no lease; the firing is "
+                  + (run.isRepeated() ? "repeated" : "not repeated"));
+      case JobEvent.FailedAttempt run -> warn.accept(afterFailure(run, spec));
+      case JobEvent.Queued queue -> platform.log(Level.WARNING, describe(queue), null);
+      case JobEvent.LacksLeader _ when !problems.admits(id) -> problems.count(true);
+      case JobEvent.LacksLeader _ ->
+          warn.accept(
+              "does not run until a replica that has it leads "
+                  + spec.election()
+                  + "; if another service or role uses that election, give each its own name");
+      case JobEvent.Problem problem -> {
+        if (isToBeNamed(id, problem.text().isPresent())) {
+          problem.text().ifPresentOrElse(warn, () -> info.accept("is on schedule again"));
+        }
+      }
+      case JobEvent.LeftToUnmarked(Instant first, Instant last) ->
+          info.accept(
+              "does not catch up on "
+                  + firings(first, last)
+                  + ", since a replica without job records led then");
+      case JobEvent.Rescheduled(String before, String after) ->
+          info.accept("changes its schedule from '" + before + "' to '" + after + "'");
+      case JobEvent.Abandoned run ->
+          warn.accept(
+              "abandons its run of "
+                  + run.claim().due()
+                  + ", since replica "
+                  + run.claim().replica()
+                  + " stopped renewing it; the firing is "
+                  + (run.isRepeated() ? "repeated" : "not repeated")
+                  + (run.mayOverlap() ? ", and earlier runs may be unfinished" : ""));
+      case JobEvent.Lost run ->
+          warn.accept(
+              "has lost the lease of its run of "
+                  + run.claim().due()
+                  + (run.isByOperator()
+                      ? " to an operator, and interrupts the run"
+                      : ", which goes on; another replica may run the job meanwhile"));
+      case JobEvent.Refused refused when refused.isStoreFailing() ->
+          warn.accept("could not claim a firing, since the job store fails");
+      case JobEvent.MissedUnrecorded _,
+          JobEvent.Skipped _,
+          JobEvent.Refused _,
+          JobEvent.Started _,
+          JobEvent.StartedUnrecorded _,
+          JobEvent.Reserve _,
+          JobEvent.Failed _ -> {}
     }
   }
 

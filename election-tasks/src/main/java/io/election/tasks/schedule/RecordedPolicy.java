@@ -473,25 +473,28 @@ final class RecordedPolicy {
       refuse();
       return null;
     }
-    JobRecord next = null;
-    if (state instanceof Claiming claiming) {
-      next = drafts.finishClaim(claiming, waiting != null, now);
-    } else if (state instanceof Holding held) {
-      next = hold(held.lease());
-    } else if (state instanceof Lost lost && runOfOther() == null) {
-      next = drafts.showLost(lost.lease(), leads(), now);
-    } else if (leads()) {
-      Claim unfenced = unfenced();
-      if (unfenced != null) {
-        leaveToCatchUp();
-        return fencing.raise(unfenced, token, now);
+    JobRecord next;
+    switch (state) {
+      case Claiming claiming -> next = drafts.finishClaim(claiming, waiting != null, now);
+      case Holding(RunLease lease) -> next = hold(lease);
+      case Lost(RunLease lease) when runOfOther() == null ->
+          next = drafts.showLost(lease, leads(), now);
+      case Idle _, Lost _ -> {
+        if (!leads()) {
+          return null;
+        }
+        Claim unfenced = unfenced();
+        if (unfenced != null) {
+          leaveToCatchUp();
+          return fencing.raise(unfenced, token, now);
+        }
+        JobCall mark = inheritance.nextMark(now);
+        if (mark != null) {
+          changes++;
+          return mark;
+        }
+        next = runOfOther() != null ? abandon() : claimOrPlan();
       }
-      JobCall mark = inheritance.nextMark(now);
-      if (mark != null) {
-        changes++;
-        return mark;
-      }
-      next = runOfOther() != null ? abandon() : claimOrPlan();
     }
     if (next == null) {
       return null;
@@ -651,13 +654,17 @@ final class RecordedPolicy {
 
   /** A write that failed may still take effect. */
   void failed(JobCall call, String cause) {
-    if (call instanceof JobCall.RaiseFence) {
-      fencing.failed(cause, now);
-    } else if (!(call instanceof JobCall.Read read)) {
-      inheritance.writeFailed();
-      view.failure(now);
-    } else if (read.changes() == changes) {
-      view.failure(now);
+    switch (call) {
+      case JobCall.RaiseFence _ -> fencing.failed(cause, now);
+      case JobCall.Write _ -> {
+        inheritance.writeFailed();
+        view.failure(now);
+      }
+      case JobCall.Read read -> {
+        if (read.changes() == changes) {
+          view.failure(now);
+        }
+      }
     }
   }
 

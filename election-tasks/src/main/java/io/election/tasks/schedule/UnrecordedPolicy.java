@@ -113,14 +113,18 @@ final class UnrecordedPolicy {
 
   private boolean decide(Instant due, boolean otherLeads, JobTime now) {
     long lateNanos = Math.max(0, Duration.between(due, now.wall()).toNanos());
-    CronJob.Decision decision = cron.fire(now.nanos() - lateNanos, now.nanos());
-    if (decision instanceof CronJob.Decision.Run run) {
-      heldUntilNanos = now.nanos() + run.holdNanos();
-      return true;
-    } else if (decision instanceof CronJob.Decision.Miss miss) {
-      events.accept(new JobEvent.MissedUnrecorded(due, cron.missed(), miss.warns()));
-    } else if (schedule.isShared() && (otherLeads || leads)) {
-      leftToOther.add(due);
+    switch (cron.fire(now.nanos() - lateNanos, now.nanos())) {
+      case CronJob.Decision.Run(long holdNanos) -> {
+        heldUntilNanos = now.nanos() + holdNanos;
+        return true;
+      }
+      case CronJob.Decision.Miss miss ->
+          events.accept(new JobEvent.MissedUnrecorded(due, cron.missed(), miss.warns()));
+      case CronJob.Decision.Skip _ -> {
+        if (schedule.isShared() && (otherLeads || leads)) {
+          leftToOther.add(due);
+        }
+      }
     }
     return false;
   }

@@ -174,13 +174,11 @@ public record LeaderAdmin(
   }
 
   private static void await(CompletionStage<HandOverResult> handOver) {
-    HandOverResult result = handOver.toCompletableFuture().join();
-    if (result instanceof HandOverResult.NotHandedOver failed) {
-      throw refused(failed.reason());
-    } else if (result instanceof HandOverResult.UnknownMember unknown) {
-      throw refused("node " + unknown.id() + " is not a member");
-    } else if (!(result instanceof HandOverResult.HandedOver)) {
-      throw refused("this node does not lead; ask the leader");
+    switch (handOver.toCompletableFuture().join()) {
+      case HandOverResult.HandedOver _ -> {}
+      case HandOverResult.NotHandedOver(String reason) -> throw refused(reason);
+      case HandOverResult.UnknownMember(int id) -> throw refused("node " + id + " is not a member");
+      case HandOverResult.NotLeading _ -> throw refused("this node does not lead; ask the leader");
     }
   }
 

@@ -34,16 +34,26 @@ final class JobCounters implements JobMetrics.Runs {
   }
 
   void count(JobEvent event) {
-    if (event instanceof JobEvent.Missed firings) {
-      missed.addAndGet(firings.count());
-    } else if (event instanceof JobEvent.MissedUnrecorded) {
-      missed.incrementAndGet();
-    } else if (event instanceof JobEvent.Failed) {
-      failed.incrementAndGet();
-    } else if (event instanceof JobEvent.Abandoned
-        || event instanceof JobEvent.Stopped
-        || (event instanceof JobEvent.Lost lost && lost.isByOperator())) {
-      abandoned.incrementAndGet();
+    switch (event) {
+      case JobEvent.Missed firings -> missed.addAndGet(firings.count());
+      case JobEvent.MissedUnrecorded _ -> missed.incrementAndGet();
+      case JobEvent.Failed _ -> failed.incrementAndGet();
+      case JobEvent.Abandoned _, JobEvent.Stopped _ -> abandoned.incrementAndGet();
+      case JobEvent.Lost lost when lost.isByOperator() -> abandoned.incrementAndGet();
+      case JobEvent.Lost _,
+          JobEvent.Started _,
+          JobEvent.StartedUnrecorded _,
+          JobEvent.Refused _,
+          JobEvent.Reserve _,
+          JobEvent.FailedAttempt _,
+          JobEvent.Queued _,
+          JobEvent.CaughtUp _,
+          JobEvent.Skipped _,
+          JobEvent.LeftToUnmarked _,
+          JobEvent.Rescheduled _,
+          JobEvent.Inherited _,
+          JobEvent.LacksLeader _,
+          JobEvent.Problem _ -> {}
     }
   }
 

@@ -43,7 +43,7 @@ final class MutantCompiler {
   private static List<String> options() {
     String classPath =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    return List.of("-proc:none", "-nowarn", "--release", "17", "-classpath", classPath);
+    return List.of("-proc:none", "-nowarn", "-classpath", classPath);
   }
 
   /**
