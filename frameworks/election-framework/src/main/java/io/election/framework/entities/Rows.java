@@ -101,6 +101,7 @@ final class Rows {
     }
   }
 
+  @SuppressWarnings("removal") // Hibernate 6.6 lacks the methods that replace these.
   private void load(PersistenceContext context, List<Object> entities, Way way) {
     Map<EntityPersister, List<Object>> byType = new LinkedHashMap<>();
     for (Object entity : entities) {

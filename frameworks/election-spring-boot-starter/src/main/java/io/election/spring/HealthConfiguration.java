@@ -6,24 +6,24 @@ import io.election.spring.RuntimeHolder.ApplicationHealth;
 import java.util.HashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.actuate.health.CompositeHealth;
-import org.springframework.boot.actuate.health.Health;
-import org.springframework.boot.actuate.health.HealthComponent;
-import org.springframework.boot.actuate.health.HealthEndpoint;
-import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
-/** Connects to the health classes of Spring Boot 3. Boot 4 has them in other packages. */
+/** Reports the election to the health endpoint, and tells the election whether all is healthy. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(HealthIndicator.class)
-class Boot3Health {
+class HealthConfiguration {
 
   @Bean
-  @Conditional(HealthEnabled.class)
+  @ConditionalOnEnabledHealthIndicator("election")
   @ConditionalOnMissingBean(name = "electionHealthIndicator")
   HealthIndicator electionHealthIndicator(ElectionMonitor monitor, ScheduledJobs jobs) {
     return () -> {
@@ -38,9 +38,9 @@ class Boot3Health {
     return () -> endpoint.stream().allMatch(all -> isUp(all.health()));
   }
 
-  private static boolean isUp(HealthComponent health) {
+  private static boolean isUp(HealthDescriptor health) {
     Map<String, String> checks = new HashMap<>();
-    if (health instanceof CompositeHealth all && all.getComponents() != null) {
+    if (health instanceof CompositeHealthDescriptor all && all.getComponents() != null) {
       all.getComponents().forEach((name, check) -> checks.put(name, check.getStatus().getCode()));
     }
     return ApplicationHealth.isUp(health.getStatus().getCode(), checks);
