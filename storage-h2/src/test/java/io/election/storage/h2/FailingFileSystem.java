@@ -25,7 +25,7 @@ public final class FailingFileSystem extends FilePathWrapper {
     return SCHEME + ":";
   }
 
-  /** Writes and forces of files whose path starts so fail from now on. */
+  /** Writes, forces and closes of files whose path starts so fail from now on. */
   static void fail(String pathPrefix) {
     FAILING.add(pathPrefix);
   }
@@ -93,6 +93,8 @@ public final class FailingFileSystem extends FilePathWrapper {
     @Override
     protected void implCloseChannel() throws IOException {
       channel.close();
+      // A network file system reports a failed write here too, after it has closed the file.
+      check();
     }
 
     @Override

@@ -12,7 +12,8 @@ import org.h2.store.fs.FilePathWrapper;
 
 /**
  * Closes the file of a database that H2 fails to open. If H2 can read the header but not the
- * transactions, it drops its only reference to the open and locked file.
+ * transactions, it drops its only reference to the open and locked file. No {@linkplain
+ * QuietlyClosingChannel close} fails.
  */
 public final class ClosingFileSystem extends FilePathWrapper {
 
@@ -21,15 +22,14 @@ public final class ClosingFileSystem extends FilePathWrapper {
   /** Goes before the path in a URL. */
   public static final String PREFIX = SCHEME + ":";
 
-  private static final ThreadLocal<List<FileChannel>> OPENED = new ThreadLocal<>();
+  private static final ScopedValue<List<FileChannel>> OPENED = ScopedValue.newInstance();
 
   /** Connects to a database whose URL has the {@link #PREFIX}. A failure leaves no file open. */
   public static Connection connect(DataSource source) throws SQLException {
     FilePath.register(new ClosingFileSystem());
     List<FileChannel> opened = new ArrayList<>();
-    OPENED.set(opened);
     try {
-      return source.getConnection();
+      return ScopedValue.where(OPENED, opened).call(source::getConnection);
     } catch (SQLException | RuntimeException failure) {
       for (FileChannel channel : opened) {
         try {
@@ -39,8 +39,6 @@ public final class ClosingFileSystem extends FilePathWrapper {
         }
       }
       throw failure;
-    } finally {
-      OPENED.remove();
     }
   }
 
@@ -51,10 +49,9 @@ public final class ClosingFileSystem extends FilePathWrapper {
 
   @Override
   public FileChannel open(String mode) throws IOException {
-    FileChannel channel = super.open(mode);
-    List<FileChannel> opened = OPENED.get();
-    if (opened != null) {
-      opened.add(channel);
+    FileChannel channel = new QuietlyClosingChannel(super.open(mode));
+    if (OPENED.isBound()) {
+      OPENED.get().add(channel);
     }
     return channel;
   }

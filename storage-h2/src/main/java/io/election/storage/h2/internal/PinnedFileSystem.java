@@ -19,19 +19,14 @@ public final class PinnedFileSystem extends FilePathWrapper {
   /** Goes before the path in a URL. */
   public static final String PREFIX = SCHEME + ":";
 
-  private static final ThreadLocal<PinnedDirectory> DIRECTORY = new ThreadLocal<>();
+  private static final ScopedValue<PinnedDirectory> DIRECTORY = ScopedValue.newInstance();
 
   /** Connects to a database whose URL has the {@link #PREFIX}. */
   public static Connection connect(
       PinnedDirectory directory, PinnedDirectory.Query<Connection> connecting)
       throws StoreException {
     FilePath.register(new PinnedFileSystem());
-    DIRECTORY.set(directory);
-    try {
-      return connecting.run();
-    } finally {
-      DIRECTORY.remove();
-    }
+    return ScopedValue.where(DIRECTORY, directory).call(connecting::run);
   }
 
   @Override
@@ -46,10 +41,10 @@ public final class PinnedFileSystem extends FilePathWrapper {
 
   @Override
   public FileChannel open(String mode) throws IOException {
-    PinnedDirectory directory = DIRECTORY.get();
-    if (directory == null) {
+    if (!DIRECTORY.isBound()) {
       return super.open(mode);
     }
+    PinnedDirectory directory = DIRECTORY.get();
     directory.requirePinned();
     FileChannel channel = super.open(mode);
     try {
