@@ -280,7 +280,7 @@ class H2ElectionStoreTest {
   void aDamagedSchemaHistoryIsRefused() throws Exception {
     save(7);
     Database.execute(directory, "UPDATE \"flyway_schema_history\" SET \"type\" = 'SL'");
-    assertDamaged("IllegalArgumentException");
+    assertDamaged("FlywayUnknownMigrationTypeException");
   }
 
   @Test
