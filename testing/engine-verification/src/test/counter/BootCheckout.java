@@ -8,15 +8,14 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.retry.annotation.Backoff;
-import org.springframework.retry.annotation.EnableRetry;
-import org.springframework.retry.annotation.Retryable;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Two more callers, whose method has a retry and a timeout. */
 @Configuration
-@EnableRetry
+@EnableResilientMethods
 public class BootCheckout {
 
   @Component
@@ -25,7 +24,7 @@ public class BootCheckout {
 
     @Exclusive("stock")
     @WaitAtMost("10s")
-    @Retryable(retryFor = Order.Conflict.class, backoff = @Backoff(10))
+    @Retryable(includes = Order.Conflict.class, maxRetries = 2, delay = 10)
     @Transactional(timeout = 1)
     public void checkOut(Order order) {
       order.attempt(new TransactionAwareDataSourceProxy(database), "retry");

@@ -1,8 +1,8 @@
 // KotlinGradleIT builds this application, and sets the two properties.
 plugins {
-    kotlin("jvm") version "2.4.21"
-    kotlin("plugin.spring") version "2.4.21"
-    id("org.springframework.boot") version "3.5.16"
+    kotlin("jvm") version "2.5.0"
+    kotlin("plugin.spring") version "2.5.0"
+    id("org.springframework.boot") version "4.2.1"
 }
 
 repositories {

@@ -7,6 +7,7 @@ import io.election.api.Leadership;
 import io.election.client.LeasedElections;
 import io.election.contracts.FaultyLink;
 import io.election.fixtures.Awaiting;
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.EtcdServers;
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Replicas of this version share an etcd with those of a release, which is compiled in the
+ * Replicas of this version share an etcd with those of a release, which is packaged in the
  * directory {@code -Dreleased.checkout}.
  */
 @Timeout(300)
@@ -147,13 +147,9 @@ class EtcdUpgradeTest {
 
   /** Finds the released classes before ours. */
   private static URLClassLoader released() throws IOException {
-    String checkout =
-        Objects.requireNonNull(System.getProperty("released.checkout"), "released.checkout");
     List<URL> path = new ArrayList<>();
     for (String module : List.of("election-api", "election-client", "backends/engine-etcd")) {
-      Path classes = Path.of(checkout, module, "target", "classes");
-      assertThat(classes).isNotEmptyDirectory();
-      path.add(classes.toUri().toURL());
+      path.add(LastRelease.jar(module).toUri().toURL());
     }
     String ours = System.getProperty("java.class.path");
     for (String entry : Pattern.compile(File.pathSeparator).splitAsStream(ours).toList()) {

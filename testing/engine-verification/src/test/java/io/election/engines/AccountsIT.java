@@ -108,13 +108,10 @@ class AccountsIT {
     Path target =
         build(
             "Boot",
-            Files.readString(Path.of("src/test/boot/pom.xml"))
-                .replace("BOOT_VERSION", BootBuild.BOOT_3)
-                .replace("AOT_PHASE", "none")
-                .replace("DEPENDENCIES", ""),
+            BootBuild.emptyPom(),
             "io.election:election-spring-boot-starter:${election.version}",
             "org.springframework.boot:spring-boot-starter-data-jpa",
-            "org.springframework.boot:spring-boot-starter-web",
+            "org.springframework.boot:spring-boot-starter-webmvc",
             "org.springframework.boot:spring-boot-starter-actuator",
             "org.postgresql:postgresql");
     Launcher launcher =

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Checks the operator's routes of a Spring Boot application that has one recorded job. */
-record ActuatorRoutes(int port, int refusal) {
+record ActuatorRoutes(int port) {
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -20,21 +20,19 @@ record ActuatorRoutes(int port, int refusal) {
   private static final String TYPE = "Content-Type";
   private static final String OTHER_SITE = "https://other.example";
 
-  /** Since Boot 3.4, a read-only endpoint has no route for changes. */
-  ActuatorRoutes(int port) {
-    this(port, 405);
-  }
+  /** A read-only endpoint has no route for changes. */
+  private static final int REFUSAL = 405;
 
   void check(boolean mayChange) throws Exception {
     checkPage();
     assertThat(overview().get("mayChange").scalar()).isEqualTo(mayChange);
     checkOtherSite();
     // It changes nothing, and renews the overview.
-    assertThat(post("{}")).isEqualTo(mayChange ? 400 : refusal);
+    assertThat(post("{}")).isEqualTo(mayChange ? 400 : REFUSAL);
     assertThat(job().get("paused").scalar()).isEqualTo(false);
-    assertThat(post(action("pause"))).isEqualTo(mayChange ? 200 : refusal);
+    assertThat(post(action("pause"))).isEqualTo(mayChange ? 200 : REFUSAL);
     assertThat(job().get("paused").scalar()).isEqualTo(mayChange);
-    assertThat(post(action("resume"))).isEqualTo(mayChange ? 200 : refusal);
+    assertThat(post(action("resume"))).isEqualTo(mayChange ? 200 : REFUSAL);
   }
 
   private void checkPage() throws Exception {

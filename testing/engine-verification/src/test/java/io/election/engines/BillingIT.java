@@ -5,12 +5,11 @@ import static io.election.engines.StoredJobs.FAILING;
 import static io.election.engines.StoredJobs.FENCED;
 import static io.election.engines.StoredJobs.SCHEDULES;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.json.JsonValue;
 import io.election.engines.BillingReplica.Run;
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
+import io.election.fixtures.release.LastRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class BillingIT {
 
-  private static final Variant BILLING = new Variant(BootBuild.BOOT_3, Kind.BILLING);
   private static final String CRON = JOBS + "cron";
 
   /** A stall of the machine must not end a leadership. */
@@ -46,7 +44,7 @@ class BillingIT {
   @BeforeAll
   @Timeout(900)
   static void build() throws Exception {
-    jar = new BootBuild(directory, List.of(BILLING)).jar(BILLING);
+    jar = new BootBuild(directory, Kind.BILLING).jar(Kind.BILLING);
   }
 
   @BeforeEach
@@ -177,11 +175,9 @@ class BillingIT {
   @Test
   @Tag("long")
   void rollingUpdateAndBackRepeatsNoFiringAndKeepsEachPause(@TempDir Path build) throws Exception {
-    String checkout = System.getProperty("released.checkout", "");
-    assumeTrue(!checkout.isEmpty(), "released.checkout names no compiled release");
     Path old =
-        new BootBuild(build, new OutsideBuild(build, Path.of(checkout)), List.of(BILLING))
-            .jar(BILLING);
+        new BootBuild(build, new OutsideBuild(build, LastRelease.checkout()), Kind.BILLING)
+            .jar(Kind.BILLING);
     List<Path> versions = List.of(jar, jar, old, old);
     List<String> pauses =
         List.of(

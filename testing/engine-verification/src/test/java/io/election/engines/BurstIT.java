@@ -2,9 +2,9 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.fixtures.Awaiting;
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.MySql;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,10 +83,8 @@ class BurstIT {
 
   @BeforeAll
   static void build(@TempDir Path ofRelease, @TempDir Path ofPresent) throws IOException {
-    String checkout = System.getProperty("released.checkout", "");
-    assumeTrue(
-        !checkout.isEmpty(), "released.checkout names no compiled checkout of the last release");
-    released = new JobApplications(ofRelease, Path.of(checkout), List.of("burst")).jar("burst");
+    released =
+        new JobApplications(ofRelease, LastRelease.checkout(), List.of("burst")).jar("burst");
     present = new JobApplications(ofPresent, List.of("burst")).jar("burst");
   }
 

@@ -1,11 +1,11 @@
 package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.engines.RequestReplica.Hold;
 import io.election.engines.RequestReplica.Version;
 import io.election.fixtures.Awaiting;
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
@@ -81,12 +81,10 @@ class DeploymentsIT {
   @Test
   void eachAnswerStandsForAnExecutionOrAWarnedSkipAndNoHoldsOverlap(@TempDir Path directory)
       throws Exception {
-    String checkout = System.getProperty("released.checkout", "");
-    assumeTrue(!checkout.isEmpty(), "released.checkout names no compiled release");
     LocalHost.delete(Files.createDirectories(LOGS));
     Files.createDirectories(LOGS);
     database = new Server.Database();
-    Version old = Version.build(directory.resolve("old"), Path.of(checkout), url());
+    Version old = Version.build(directory.resolve("old"), LastRelease.checkout(), url());
     Version current = Version.build(directory.resolve("current"), OutsideBuild.ROOT, url());
 
     while (serving.size() < REPLICAS) {

@@ -134,15 +134,12 @@ class DevelopersDayIT {
   void springBoot() throws IOException {
     shop.create(
         "Boot",
-        Files.readString(Path.of("src/test/boot/pom.xml"))
-            .replace("BOOT_VERSION", BootBuild.BOOT_3)
-            .replace("AOT_PHASE", "none")
-            .replace("DEPENDENCIES", ""),
+        BootBuild.emptyPom(),
         "io.election:election-spring-boot-starter:${election.version}",
         "org.springframework.boot:spring-boot-devtools",
         "org.springframework.boot:spring-boot-starter-jdbc",
         "org.springframework.boot:spring-boot-starter-test",
-        "org.springframework.boot:spring-boot-starter-web",
+        "org.springframework.boot:spring-boot-starter-webmvc",
         "org.postgresql:postgresql");
     shop.write(
         SETTINGS,

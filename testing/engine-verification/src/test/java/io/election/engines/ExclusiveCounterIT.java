@@ -1,9 +1,9 @@
 package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.fixtures.Awaiting;
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
@@ -180,7 +180,7 @@ class ExclusiveCounterIT {
   }
 
   private void retryTimeOutAndKill(Framework framework, String timeout) throws IOException {
-    Project released = build(framework, releasedCheckout(), Variant.RETRY);
+    Project released = build(framework, LastRelease.checkout(), Variant.RETRY);
     Project present = build(framework, OutsideBuild.ROOT, Variant.RETRY);
     Replica first = start(released, "-Dshop.released=true");
     Replica second = start(present);
@@ -313,13 +313,7 @@ class ExclusiveCounterIT {
   }
 
   private static Project released(Framework framework) throws IOException {
-    return build(framework, releasedCheckout(), Variant.EXCLUSIVE);
-  }
-
-  private static Path releasedCheckout() {
-    String checkout = System.getProperty("released.checkout", "");
-    assumeTrue(!checkout.isEmpty(), "released.checkout names no compiled release");
-    return Path.of(checkout);
+    return build(framework, LastRelease.checkout(), Variant.EXCLUSIVE);
   }
 
   private static Project build(Framework framework, Path checkout, Variant variant)
@@ -345,14 +339,9 @@ class ExclusiveCounterIT {
       case BOOT ->
           OutsideBuild.writePom(
               folder,
-              Files.readString(Path.of("src/test/boot/pom.xml"))
-                  .replace("BOOT_VERSION", BootBuild.BOOT_3)
-                  .replace("AOT_PHASE", "none")
-                  .replace("DEPENDENCIES", ""),
+              BootBuild.emptyPom(),
               "io.election:election-spring-boot-starter:${election.version}",
               "org.springframework.boot:spring-boot-starter-jdbc",
-              "org.springframework.boot:spring-boot-starter-aop",
-              "org.springframework.retry:spring-retry",
               "org.postgresql:postgresql");
       case QUARKUS ->
           OutsideBuild.writePom(

@@ -27,35 +27,30 @@ import org.junit.jupiter.api.Timeout;
 class FenceFreezeIT {
 
   @Test
-  void boot3OnPostgreSql() throws Exception {
+  void bootOnPostgreSql() throws Exception {
     try (PostgreSql server = postgreSql()) {
-      boot(BootBuild.BOOT_3, server.url("postgres"));
+      boot("postgresql", server.url("postgres"));
     }
   }
 
   @Test
-  void boot4OnMariaDb() throws Exception {
+  void bootOnMariaDb() throws Exception {
     try (MySql server = MySql.startMariaDb(MySql.mariaDbProgram().orElseThrow())) {
       boot(
-          BootBuild.BOOT_4,
+          "mariadb",
           "jdbc:mariadb://127.0.0.1:"
               + server.port()
               + "/ledger?user=root&createDatabaseIfNotExist=true");
     }
   }
 
-  private static void boot(String version, String url) throws Exception {
-    String pom =
-        Files.readString(Path.of("src/test/boot/pom.xml"))
-            .replace("BOOT_VERSION", version)
-            .replace("AOT_PHASE", "none")
-            .replace("DEPENDENCIES", "");
+  private static void boot(String database, String url) throws Exception {
     Path target =
         prepare(
             "boot",
-            version,
+            "-" + database,
             url,
-            pom,
+            BootBuild.emptyPom(),
             "io.election:election-spring-boot-starter:${election.version}",
             "org.springframework.boot:spring-boot-starter-data-jpa",
             "org.postgresql:postgresql",
@@ -152,7 +147,7 @@ class FenceFreezeIT {
 
   /** Creates the table, builds an application, and returns its folder {@code target}. */
   private static Path prepare(
-      String kind, String version, String url, String pom, String... artifacts) throws Exception {
+      String kind, String suffix, String url, String pom, String... artifacts) throws Exception {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       statement.execute(
@@ -166,7 +161,7 @@ class FenceFreezeIT {
       }
     }
     return build(
-        Path.of("target/fence", kind + version).toAbsolutePath(), sources, url, pom, artifacts);
+        Path.of("target/fence", kind + suffix).toAbsolutePath(), sources, url, pom, artifacts);
   }
 
   /** Builds an application of these files, and returns its folder {@code target}. */

@@ -3,7 +3,6 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.HttpCalls;
@@ -40,8 +39,7 @@ class ForwardingIT {
 
   @BeforeAll
   static void build() throws Exception {
-    Variant variant = new Variant(BootBuild.BOOT_3, Kind.FORWARDING);
-    jar = new BootBuild(directory, List.of(variant)).jar(variant);
+    jar = new BootBuild(directory, Kind.FORWARDING).jar(Kind.FORWARDING);
   }
 
   @AfterEach

@@ -1,7 +1,6 @@
 package io.election.engines;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class FullHeapIT {
 
-  private static final Variant APPLICATION = new Variant(BootBuild.BOOT_3, Kind.HEAP);
   private static final int FILLS = Integer.getInteger("fills", 3);
 
   @TempDir private static Path directory;
@@ -40,7 +38,7 @@ class FullHeapIT {
 
   @BeforeAll
   static void build() throws Exception {
-    jar = new BootBuild(directory, List.of(APPLICATION)).jar(APPLICATION);
+    jar = new BootBuild(directory, Kind.HEAP).jar(Kind.HEAP);
   }
 
   private void start(String name, String... keys) throws IOException {

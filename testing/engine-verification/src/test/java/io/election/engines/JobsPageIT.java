@@ -46,7 +46,7 @@ class JobsPageIT {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @EnumSource(names = {"BOOT_3", "QUARKUS"})
+  @EnumSource(names = {"WEBMVC", "QUARKUS"})
   void failureMissAndPauseOutliveBothReplicas(Stack stack) throws IOException {
     try (ShopReplicas shop = new ShopReplicas(stack);
         JobsPage page = new JobsPage(directory)) {
@@ -93,7 +93,7 @@ class JobsPageIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"BOOT_3", "QUARKUS"})
+  @EnumSource(names = {"WEBMVC", "QUARKUS"})
   void failedTenantsRecoverByThemselvesOrAfterOneAction(Stack stack) throws IOException {
     Duration queue = Duration.ofMinutes(6);
     try (ShopReplicas shop = new ShopReplicas(stack);
@@ -134,7 +134,7 @@ class JobsPageIT {
 
   @Test
   void tenJobsBesideFortyThousandCancelledOnesFitASmallHeap() throws Exception {
-    try (ShopReplicas shop = new ShopReplicas(Stack.BOOT_3);
+    try (ShopReplicas shop = new ShopReplicas(Stack.WEBMVC);
         JobsPage page = new JobsPage(directory)) {
       shop.limitHeap(128);
       page.open(shop.startWithTenants("web-1", 8));
@@ -188,7 +188,7 @@ class JobsPageIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"BOOT_3", "QUARKUS"})
+  @EnumSource(names = {"WEBMVC", "QUARKUS"})
   void slowWorkIsToldAsItHappens(Stack stack) throws IOException {
     try (ShopReplicas shop = new ShopReplicas(stack);
         JobsPage page = new JobsPage(directory)) {
@@ -293,7 +293,7 @@ class JobsPageIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"BOOT_3", "WEBFLUX"})
+  @EnumSource(names = {"WEBMVC", "WEBFLUX"})
   void expiredSessionAsksForALogin(Stack stack) throws IOException {
     try (ShopReplicas shop = new ShopReplicas(stack);
         JobsPage page = new JobsPage(directory)) {
@@ -332,7 +332,7 @@ class JobsPageIT {
 
   @Test
   void embeddedMemberIsShown() throws IOException {
-    try (ShopReplicas shop = new ShopReplicas(Stack.BOOT_3);
+    try (ShopReplicas shop = new ShopReplicas(Stack.WEBMVC);
         JobsPage page = new JobsPage(directory.resolve("browser"))) {
       String address = "127.0.0.1:" + Ports.free();
       Files.createFile(shop.outage());
@@ -368,7 +368,7 @@ class JobsPageIT {
   /** Prints the times, and asserts none of them. */
   @Test
   void headlineOfAThousandJobs() throws IOException {
-    try (ShopReplicas shop = new ShopReplicas(Stack.BOOT_3);
+    try (ShopReplicas shop = new ShopReplicas(Stack.WEBMVC);
         JobsPage page = new JobsPage(directory)) {
       Files.createFile(shop.outage());
       page.open(shop.start("web-1", 1000));

@@ -3,6 +3,7 @@ package io.election.engines;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.H2Server;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
@@ -180,11 +181,11 @@ final class KeyServers implements AutoCloseable {
     return replica(CLASS_PATH, login.replace("&createDatabaseIfNotExist=true", ""));
   }
 
-  /** Starts a replica with the classes of the last release, and with none of this version. */
+  /** Starts a replica with the jars of the last release, and with none of this version. */
   Replica releasedReplica() {
     List<String> path = new ArrayList<>();
     for (String module : PRODUCT) {
-      path.add(Path.of(property("released.checkout"), module, "target", "classes").toString());
+      path.add(LastRelease.jar(module).toString());
     }
     Stream.of(CLASS_PATH.split(File.pathSeparator, -1))
         .filter(entry -> PRODUCT.stream().noneMatch(name -> entry.contains(name + "/target/")))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.fabric8.kubernetes.api.model.Container;
@@ -37,15 +38,11 @@ class KubernetesUpdateTest {
   private static final Path PROJECT = Path.of("../..").toAbsolutePath();
   private static final String MANIFEST = "distribution/operations/kubernetes/stateful-set.yaml";
 
-  /** Version 1.1.0. */
-  private static final String RELEASE = "4445392c";
-
   private static Kubernetes kubernetes;
 
   @TempDir private Path directory;
 
-  private final String released =
-      LoggedProcess.run(PROJECT, List.of("git", "show", RELEASE + ":" + MANIFEST));
+  private final String released = LocalHost.read(LastRelease.checkout().resolve(MANIFEST));
   private final String present = LocalHost.read(PROJECT.resolve(MANIFEST));
 
   @BeforeAll
@@ -86,7 +83,7 @@ class KubernetesUpdateTest {
 
     assertThat(
             Stream.of(
-                    LoggedProcess.run(PROJECT, List.of("git", "show", RELEASE + ":" + job)),
+                    LocalHost.read(LastRelease.checkout().resolve(job)),
                     LocalHost.read(PROJECT.resolve(job)))
                 .map(manifest -> kubernetes.administrator().resource(manifest))
                 .map(resource -> resource.fieldValidation(Validation.STRICT).create())
@@ -173,20 +170,15 @@ class KubernetesUpdateTest {
 
   /** Java has the flags of the image, and cannot read its cgroup. */
   private void assertHeap(StatefulSet set, long mebibytes) {
-    String oldest = LoggedProcess.run(PROJECT.resolve(".ci/java-17").toString()).strip();
-    for (String java : List.of(LocalHost.jdk("java"), oldest + "/bin/java")) {
-      List<String> command = new ArrayList<>(List.of(java));
-      command.add("-XX:Flags=" + PROJECT.resolve("distribution/node.flags"));
-      command.addAll(List.of("-XX:-UseContainerSupport", "-XX:+PrintFlagsFinal", "-version"));
-      try (LoggedProcess pod =
-          LoggedProcess.start(directory, environment(container(set)), command)) {
-        assertThat(pod.exitCode()).as("%s: %s", java, pod.errors()).isZero();
-        assertThat(pod.output().lines().filter(line -> line.contains(" MaxHeapSize ")))
-            .as(java)
-            .singleElement()
-            .asString()
-            .contains("= " + (mebibytes << 20) + " ");
-      }
+    List<String> command = new ArrayList<>(List.of(LocalHost.jdk("java")));
+    command.add("-XX:Flags=" + PROJECT.resolve("distribution/node.flags"));
+    command.addAll(List.of("-XX:-UseContainerSupport", "-XX:+PrintFlagsFinal", "-version"));
+    try (LoggedProcess pod = LoggedProcess.start(directory, environment(container(set)), command)) {
+      assertThat(pod.exitCode()).as(pod::errors).isZero();
+      assertThat(pod.output().lines().filter(line -> line.contains(" MaxHeapSize ")))
+          .singleElement()
+          .asString()
+          .contains("= " + (mebibytes << 20) + " ");
     }
   }
 

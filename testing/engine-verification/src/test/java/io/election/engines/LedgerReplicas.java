@@ -107,10 +107,7 @@ final class LedgerReplicas implements AutoCloseable {
       if (isBoot) {
         OutsideBuild.writePom(
             project,
-            Files.readString(Path.of("src/test/boot/pom.xml"))
-                .replace("BOOT_VERSION", BootBuild.BOOT_3)
-                .replace("AOT_PHASE", "none")
-                .replace("DEPENDENCIES", ""),
+            BootBuild.emptyPom(),
             "io.election:election-spring-boot-starter:${election.version}",
             "org.springframework.boot:spring-boot-starter-jdbc",
             "org.postgresql:postgresql",

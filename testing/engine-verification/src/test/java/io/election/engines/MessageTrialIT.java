@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Replicas on Boot 3 and Boot 4 take turns on one queue, through rolling restarts, kills and a
- * freeze. Half of the messages are a backlog, and each fault hits a leader that is consuming.
+ * Boot replicas take turns on one queue, through rolling restarts, kills and a freeze. Half of the
+ * messages are a backlog, and each fault hits a leader that is consuming.
  */
 @Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -45,7 +44,7 @@ class MessageTrialIT {
 
   private final List<BootReplica> replicas = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
-  private List<Path> jars;
+  private Path jar;
   private Server.Database database;
   private MessageBrokers brokers;
   private int sent;
@@ -68,7 +67,7 @@ class MessageTrialIT {
   @Test
   void activeMq() throws Exception {
     build(Kind.JMS);
-    keys.addAll(brokers.activeMq(jars.get(0)));
+    keys.addAll(brokers.activeMq(jar));
     trial();
   }
 
@@ -91,7 +90,7 @@ class MessageTrialIT {
   @Test
   void kafka() throws Exception {
     build(Kind.KAFKA);
-    keys.addAll(brokers.kafka(jars.get(0)));
+    keys.addAll(brokers.kafka(jar));
     start("spring.kafka.consumer.enable-auto-commit=true")
         .awaitOutput("turn off enable.auto.commit");
     trial();
@@ -168,9 +167,7 @@ class MessageTrialIT {
   }
 
   private void build(Kind kind) throws Exception {
-    List<Variant> variants =
-        BootBuild.VERSIONS.stream().map(boot -> new Variant(boot, kind)).toList();
-    jars = variants.stream().map(new BootBuild(directory, variants)::jar).toList();
+    jar = new BootBuild(directory, kind).jar(kind);
   }
 
   private BootReplica startFollowerOf(BootReplica leader) throws IOException {
@@ -182,10 +179,7 @@ class MessageTrialIT {
 
   private BootReplica start(String... own) throws IOException {
     BootReplica replica =
-        new BootReplica(
-            jars.get(replicas.size() % jars.size()),
-            directory,
-            Stream.concat(keys.stream(), Stream.of(own)).toList());
+        new BootReplica(jar, directory, Stream.concat(keys.stream(), Stream.of(own)).toList());
     replicas.add(replica);
     return replica;
   }

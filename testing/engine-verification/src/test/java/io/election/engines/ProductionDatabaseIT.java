@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.election.contracts.FaultyLink;
 import io.election.contracts.FaultyLink.State;
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.engines.Workloads.Reign;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.servers.LocalHost;
@@ -53,8 +52,7 @@ class ProductionDatabaseIT {
   @BeforeAll
   @Timeout(900)
   static void build() throws Exception {
-    Variant variant = new Variant(BootBuild.BOOT_4, Kind.WORKLOAD);
-    jar = new BootBuild(directory, List.of(variant)).jar(variant);
+    jar = new BootBuild(directory, Kind.WORKLOAD).jar(Kind.WORKLOAD);
   }
 
   @BeforeEach

@@ -11,6 +11,7 @@ import io.election.engines.JobJournal.Fate;
 import io.election.engines.JobJournal.Run;
 import io.election.engines.JobJournal.Verdict;
 import io.election.fixtures.Awaiting;
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,10 +128,9 @@ class ScheduledJobsIT {
   @CsvSource({"3, 0", "0, 3"})
   void rollingUpdateFromTheReleaseAndBackRepeatsAndLosesNothing(
       int oldAhead, int newAhead, @TempDir Path build) throws Exception {
-    String checkout = System.getProperty("released.checkout", "");
-    assumeTrue(!checkout.isEmpty(), "released.checkout names no compiled release");
     assumeTrue(LocalHost.has("faketime"), "faketime is not installed here");
-    Path old = new JobApplications(build, Path.of(checkout), List.of("election")).jar("election");
+    Path old =
+        new JobApplications(build, LastRelease.checkout(), List.of("election")).jar("election");
 
     for (Path version : List.of(old, jar, old, jar)) {
       for (int replaced = 0; replaced < 2; replaced++) {

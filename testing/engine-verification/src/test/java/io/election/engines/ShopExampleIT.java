@@ -29,9 +29,7 @@ class ShopExampleIT {
   void testsOfTheShopPass(@TempDir Path directory) throws IOException {
     Path shop = copy(OutsideBuild.ROOT, directory);
 
-    // The example asks for the newest Java, and `.ci/long java` runs this test on the oldest.
-    new OutsideBuild(directory)
-        .run(shop, "test", "-Dmaven.compiler.release=" + Runtime.version().feature());
+    new OutsideBuild(directory).run(shop, "test");
 
     assertThat(shop.resolve("target/surefire-reports"))
         .isDirectoryContaining("glob:**LateInvoiceTest.txt");

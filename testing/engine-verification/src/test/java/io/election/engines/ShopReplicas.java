@@ -14,7 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 
 /** Replicas of the application in {@code src/test/page}, with a login, and their database. */
@@ -60,8 +60,7 @@ final class ShopReplicas implements AutoCloseable {
 
   /** The Boot applications have Spring Security's defaults. */
   enum Stack {
-    BOOT_3,
-    BOOT_4,
+    WEBMVC,
     WEBFLUX,
     JERSEY,
     QUARKUS
@@ -214,14 +213,9 @@ final class ShopReplicas implements AutoCloseable {
     String starter = "org.springframework.boot:spring-boot-starter-";
     OutsideBuild.writePom(
         project,
-        Files.readString(Path.of("src/test/boot/pom.xml"))
-            .replace("BOOT_VERSION", stack == Stack.BOOT_4 ? BootBuild.BOOT_4 : BootBuild.BOOT_3)
-            .replace("AOT_PHASE", "none")
-            .replace("DEPENDENCIES", ""),
+        BootBuild.emptyPom(),
         "io.election:election-spring-boot-starter:${election.version}",
-        starter
-            + Map.of(Stack.BOOT_4, "webmvc", Stack.WEBFLUX, "webflux", Stack.JERSEY, "jersey")
-                .getOrDefault(stack, "web"),
+        starter + stack.name().toLowerCase(Locale.ROOT),
         starter + "actuator",
         starter + "security",
         starter + "jdbc",

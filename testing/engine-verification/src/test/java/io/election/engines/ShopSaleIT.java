@@ -3,6 +3,7 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.election.fixtures.release.LastRelease;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
@@ -88,9 +89,7 @@ class ShopSaleIT {
 
   @BeforeAll
   static void build(@TempDir Path directory) throws IOException {
-    String checkout = System.getProperty("released.checkout", "");
-    assumeTrue(!checkout.isEmpty(), "released.checkout names no compiled release");
-    released = jar(Path.of(checkout), directory.resolve("released"));
+    released = jar(LastRelease.checkout(), directory.resolve("released"));
     current = jar(OutsideBuild.ROOT, directory.resolve("current"));
   }
 

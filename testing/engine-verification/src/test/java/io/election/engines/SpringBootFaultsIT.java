@@ -3,7 +3,6 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.servers.MySql;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,7 +16,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,9 +23,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two replicas with a job of 15 seconds are frozen, restarted in turn and killed: on both Boots,
- * both databases, and with each way to make the schema. The applications on MariaDB initialize
- * lazily. {@code -Dtrials=mariadb.*flyway} chooses trials by a pattern for their database's URL.
+ * Two replicas with a job of 15 seconds are frozen, restarted in turn and killed: on both
+ * databases, and with each way to make the schema. The applications on MariaDB initialize lazily.
+ * {@code -Dtrials=mariadb.*flyway} chooses trials by a pattern for their database's URL.
  */
 @Tag("long")
 @Timeout(3600)
@@ -42,26 +40,20 @@ class SpringBootFaultsIT {
 
   @Test
   void runsNeverOverlapAndAStaleWriterIsRefused() throws Exception {
-    List<Variant> variants =
-        BootBuild.VERSIONS.stream()
-            .flatMap(
-                boot ->
-                    Stream.of(Kind.PLAIN, Kind.FLYWAY, Kind.LIQUIBASE)
-                        .map(kind -> new Variant(boot, kind)))
-            .toList();
-    BootBuild build = new BootBuild(directory, variants);
+    Kind[] kinds = {Kind.PLAIN, Kind.FLYWAY, Kind.LIQUIBASE};
+    BootBuild build = new BootBuild(directory, kinds);
     ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE);
     try (Server.Database postgres = new Server.Database();
         MySql mariaDb = MySql.startMariaDb(MySql.mariaDbProgram().orElseThrow())) {
       List<Callable<String>> trials = new ArrayList<>();
-      for (Variant variant : variants) {
-        String name = variant.name().replaceAll("\\W", "_");
+      for (Kind kind : kinds) {
+        String name = kind.artifact();
         String mariaDbUrl = "jdbc:mariadb://127.0.0.1:" + mariaDb.port() + "/";
         create(postgres.primary().url("postgres"), name);
         create(mariaDbUrl + "?user=root", name);
         for (String url : List.of(postgres.primary().url(name), mariaDbUrl + name + "?user=root")) {
           if (CHOSEN.matcher(url).find()) {
-            trials.add(() -> new Trial(build.jar(variant), variant.kind(), url).run());
+            trials.add(() -> new Trial(build.jar(kind), kind, url).run());
           }
         }
       }

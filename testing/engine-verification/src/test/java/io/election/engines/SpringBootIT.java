@@ -3,7 +3,6 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.servers.HttpCalls;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.Ports;
@@ -15,15 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One jar of the starter works in both lines of Spring Boot. */
+/** The starter works in a packaged Spring Boot application. */
 @Timeout(300)
 class SpringBootIT {
-
-  private static final Variant OLD = new Variant(BootBuild.BOOT_3, Kind.WEB);
-  private static final Variant NEW = new Variant(BootBuild.BOOT_4, Kind.WEB);
-
-  /** Boot 3.5 itself has no JSpecify, so this version shows every jar that we could add. */
-  private static final Variant WITHOUT_US = new Variant(BootBuild.BOOT_3, Kind.BASELINE);
 
   @TempDir private static Path directory;
   private static BootBuild build;
@@ -31,59 +24,59 @@ class SpringBootIT {
   @BeforeAll
   @Timeout(900)
   static void buildJars() throws Exception {
-    build = new BootBuild(directory, List.of(OLD, NEW, WITHOUT_US));
+    build = new BootBuild(directory, Kind.WEB, Kind.BASELINE);
   }
 
+  /** Boot has JSpecify itself, so only {@link ConsumerTest} shows that we do not add it. */
   @Test
   void starterAddsOnlyOurJarsAndChangesNoVersion() throws Exception {
-    List<String> others = new ArrayList<>(build.libraries(OLD));
+    List<String> others = new ArrayList<>(build.libraries(Kind.WEB));
     others.removeIf(
         jar -> jar.matches("(election-.*|engine-jdbc|storage-file|transport-stream)-.*"));
 
-    assertThat(others).containsExactlyInAnyOrderElementsOf(build.libraries(WITHOUT_US));
+    assertThat(others).containsExactlyInAnyOrderElementsOf(build.libraries(Kind.BASELINE));
   }
 
   @Test
-  void replicasOnBoot3AndBoot4HandOverToEachOther() throws Exception {
+  void replicasHandOverToEachOther() throws Exception {
     List<Integer> ports = Ports.consecutive(2);
     try (Server.Database database = new Server.Database();
-        BootReplica old = start(OLD, database, ports.get(0))) {
-      long token = old.awaitNextRun();
-      try (BootReplica next = start(NEW, database, ports.get(1))) {
+        BootReplica first = start("first", database, ports.get(0))) {
+      long token = first.awaitNextRun();
+      try (BootReplica next = start("next", database, ports.get(1))) {
         next.awaitReady();
-        awaitActuator(old, ports.get(0), true);
+        awaitActuator(first, ports.get(0), true);
         awaitActuator(next, ports.get(1), false);
         new ActuatorRoutes(ports.get(0)).check(false);
         new ActuatorRoutes(ports.get(1)).check(true);
 
-        assertThat(transfer(ports.get(0), NEW)).as("read-only by default").isEqualTo(405);
-        assertThat(transfer(ports.get(1), NEW)).isEqualTo(204);
+        assertThat(transfer(ports.get(0), "next")).as("read-only by default").isEqualTo(405);
+        assertThat(transfer(ports.get(1), "next")).isEqualTo(204);
         assertThat(next.awaitNextRun()).isGreaterThan(token);
         next.stop();
-        old.await(() -> old.lastRun().token() > next.lastRun().token());
+        first.await(() -> first.lastRun().token() > next.lastRun().token());
 
-        BootReplica.assertNoOverlap(List.of(old, next));
-        assertThat(old.output() + next.output()).doesNotContain("\tat ", "not eligible");
+        BootReplica.assertNoOverlap(List.of(first, next));
+        assertThat(first.output() + next.output()).doesNotContain("\tat ", "not eligible");
       }
     }
   }
 
-  private static BootReplica start(Variant variant, Server.Database database, int port)
+  private static BootReplica start(String name, Server.Database database, int port)
       throws Exception {
     return new BootReplica(
-        build.jar(variant),
+        build.jar(Kind.WEB),
         directory,
         List.of(
             "spring.datasource.url=" + database.primary().url("postgres"),
             "spring.sql.init.mode=always",
-            "election.client.name=" + variant.name(),
-            variant.equals(NEW) ? "management.endpoint.election.access=unrestricted" : "unused=",
+            "election.client.name=" + name,
+            name.equals("next") ? "management.endpoint.election.access=unrestricted" : "unused=",
             "server.port=" + port));
   }
 
-  private static int transfer(int port, Variant to) throws Exception {
-    return HttpCalls.post(port, "/actuator/election", "{\"to\":\"" + to.name() + "\"}")
-        .statusCode();
+  private static int transfer(int port, String to) throws Exception {
+    return HttpCalls.post(port, "/actuator/election", "{\"to\":\"" + to + "\"}").statusCode();
   }
 
   private static void awaitActuator(BootReplica replica, int port, boolean leads) {

@@ -3,7 +3,6 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.servers.HttpCalls;
 import io.election.fixtures.servers.LocalHost;
@@ -57,10 +56,10 @@ class SpringBootMembersIT {
   }
 
   /** Starts a member with an empty directory, and waits until it is ready. */
-  private void deploy(BootBuild build, int id) throws IOException {
+  private void deploy(Path jar, int id) throws IOException {
     BootReplica replica =
         new BootReplica(
-            build.jar(new Variant(BootBuild.VERSIONS.get(id % 2), Kind.MEMBER)),
+            jar,
             directory,
             List.of(
                 "node.id=" + id,
@@ -100,19 +99,16 @@ class SpringBootMembersIT {
 
   @Test
   void membersAreReplacedOneByOneAndOneIsRemoved() throws Exception {
-    BootBuild build =
-        new BootBuild(
-            directory,
-            BootBuild.VERSIONS.stream().map(boot -> new Variant(boot, Kind.MEMBER)).toList());
+    Path jar = new BootBuild(directory, Kind.MEMBER).jar(Kind.MEMBER);
     Files.writeString(directory.resolve("secret"), "0123456789abcdef");
     for (int id = 1; id <= 3; id++) {
-      deploy(build, id);
+      deploy(jar, id);
     }
     assertThat(election("members", "init")).contains("2 of 3 voters");
 
     for (int id = 1; id <= 3; id++) {
       replicas.get(id - 1).stop();
-      deploy(build, id);
+      deploy(jar, id);
     }
 
     LocalHost.await(() -> replicas.stream().skip(3).anyMatch(each -> !each.runs().isEmpty()));

@@ -3,7 +3,6 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.Ports;
@@ -20,11 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Boot jars in the other modes. The replicas of each test alternate between Boot 3.5 and Boot 4.
- */
+/** Boot jars in the other modes. */
 @Tag("long")
 @Timeout(600)
 class SpringBootModesIT {
@@ -37,12 +34,7 @@ class SpringBootModesIT {
   @BeforeAll
   @Timeout(1800)
   static void buildJars() throws Exception {
-    build =
-        new BootBuild(
-            directory,
-            Stream.of(Kind.BARE, Kind.BACKENDS, Kind.AOT, Kind.FLYWAY)
-                .flatMap(kind -> BootBuild.VERSIONS.stream().map(boot -> new Variant(boot, kind)))
-                .toList());
+    build = new BootBuild(directory, Kind.BARE, Kind.BACKENDS, Kind.AOT, Kind.FLYWAY);
   }
 
   @AfterEach
@@ -50,9 +42,8 @@ class SpringBootModesIT {
     replicas.forEach(BootReplica::close);
   }
 
-  private BootReplica start(Kind kind, int number, List<String> keys) throws Exception {
-    Variant variant = new Variant(BootBuild.VERSIONS.get(number % 2), kind);
-    BootReplica replica = new BootReplica(build.jar(variant), directory, keys);
+  private BootReplica start(Kind kind, List<String> keys) throws Exception {
+    BootReplica replica = new BootReplica(build.jar(kind), directory, keys);
     replicas.add(replica);
     replica.awaitReady();
     return replica;
@@ -68,9 +59,9 @@ class SpringBootModesIT {
 
   /** The first replica leads, and hands over to the second when it stops. */
   private void handsOver(Kind kind, List<String> keys) throws Exception {
-    BootReplica first = start(kind, 0, keys);
+    BootReplica first = start(kind, keys);
     first.awaitNextRun();
-    BootReplica second = start(kind, 1, keys);
+    BootReplica second = start(kind, keys);
     long token = first.awaitNextRun();
 
     first.stop();
@@ -94,14 +85,14 @@ class SpringBootModesIT {
                 "election.members.2=127.0.0.1:" + ports.get(1),
                 "election.members.3=127.0.0.1:" + ports.get(2));
     for (int id = 1; id <= 3; id++) {
-      start(Kind.BARE, id, keys.apply(id));
+      start(Kind.BARE, keys.apply(id));
     }
     BootReplica stopped = awaitLeaderAfter(0);
     long token = stopped.awaitNextRun();
     stopped.stop();
     assertThat(stopped.lastRun().outcome()).as(stopped::output).isEqualTo("written");
     int id = replicas.indexOf(stopped) + 1;
-    start(Kind.BARE, id, keys.apply(id));
+    start(Kind.BARE, keys.apply(id));
 
     BootReplica killed = awaitLeaderAfter(token);
     token = killed.awaitNextRun();
@@ -154,13 +145,12 @@ class SpringBootModesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, true", "1, true", "0, false"})
-  void emptySchemaWaitsOnlyUntilFlywayHasRun(int number, boolean migrates) throws Exception {
+  @ValueSource(booleans = {true, false})
+  void emptySchemaWaitsOnlyUntilFlywayHasRun(boolean migrates) throws Exception {
     try (Server.Database database = new Server.Database()) {
       BootReplica replica =
           start(
               Kind.FLYWAY,
-              number,
               List.of(
                   "spring.flyway.schemas=app",
                   "spring.flyway.enabled=" + migrates,
@@ -174,15 +164,5 @@ class SpringBootModesIT {
 
       assertThat(replica.output().contains(waits)).isEqualTo(!migrates);
     }
-  }
-
-  @Test
-  void testsOfTheStarterPassOnBoot4(@TempDir Path other) throws Exception {
-    Variant tests = new Variant(BootBuild.BOOT_4, Kind.TESTS);
-
-    Path jar = new BootBuild(other, List.of(tests)).jar(tests);
-
-    assertThat(jar.resolveSibling("surefire-reports"))
-        .isDirectoryContaining("glob:**AdviceTest.txt");
   }
 }

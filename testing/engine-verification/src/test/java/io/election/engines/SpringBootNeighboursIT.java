@@ -2,21 +2,18 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the tables of a lock's neighbours in {@code src/test/neighbours}, and that of the starter.
- * Each line of Spring Boot brings its own Kotlin, and the two compile a call in different ways.
  */
 @Tag("long")
 @Timeout(1200)
@@ -26,16 +23,14 @@ class SpringBootNeighboursIT {
   private static final Path TESTS_OF_STARTER =
       OutsideBuild.ROOT.resolve("frameworks/election-spring-boot-starter/src/test/java/org/acme");
 
-  @ParameterizedTest
-  @ValueSource(strings = {BootBuild.BOOT_3, BootBuild.BOOT_4})
-  void eachRowHasItsResult(String boot, @TempDir Path directory) throws IOException {
+  @Test
+  void eachRowHasItsResult(@TempDir Path directory) throws IOException {
     OutsideBuild build = new OutsideBuild(directory);
     Path project = directory.resolve("project");
     Path tests = project.resolve("src/test/java/org/acme");
-    List<String> tables = new ArrayList<>(List.of("KotlinNeighboursTest", "LibraryNeighboursTest"));
-    if (boot.equals(BootBuild.BOOT_4)) {
-      tables.add("Boot4NeighboursTest");
-    }
+    List<String> tables =
+        new ArrayList<>(
+            List.of("KotlinNeighboursTest", "LibraryNeighboursTest", "ResilienceNeighboursTest"));
     for (String table : tables) {
       copy(SOURCES.resolve(table + ".java"), tests);
     }
@@ -44,16 +39,9 @@ class SpringBootNeighboursIT {
     copy(SOURCES.resolve("KotlinShop.kt"), project.resolve("src/main/kotlin"));
     Files.writeString(
         project.resolve("pom.xml"),
-        Files.readString(SOURCES.resolve("pom.xml"))
-            .replace("BOOT_VERSION", boot)
-            .replace("OUR_VERSION", build.version()));
+        Files.readString(SOURCES.resolve("pom.xml")).replace("OUR_VERSION", build.version()));
 
-    List<String> maven = build.command(project, "test");
-    if (boot.equals(BootBuild.BOOT_3)) {
-      // Its Kotlin 1.9 cannot run on Java 25. The command begins with env.
-      maven.add(1, "JAVA_HOME=" + LoggedProcess.run("../../.ci/java-17").strip());
-    }
-    LoggedProcess.run(Path.of("."), maven);
+    build.run(project, "test");
 
     tables.add("SpringNeighboursTest");
     for (String table : tables) {

@@ -3,7 +3,6 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
@@ -23,8 +22,7 @@ class SpringBootRolesIT {
 
   @Test
   void jobRunsWhicheverRoleStartsFirst() throws Exception {
-    Variant variant = new Variant(BootBuild.BOOT_4, Kind.WEB);
-    Path jar = new BootBuild(directory, List.of(variant)).jar(variant);
+    Path jar = new BootBuild(directory, Kind.WEB).jar(Kind.WEB);
     int port = Ports.free();
     try (Server.Database database = new Server.Database();
         BootReplica web = start(jar, database, "web", port)) {

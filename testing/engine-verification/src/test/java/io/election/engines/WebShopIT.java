@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.engines.BootBuild.Kind;
-import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.servers.HttpCalls;
 import io.election.fixtures.servers.Ports;
 import io.election.fixtures.servers.SqlServer;
@@ -34,10 +33,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Buyers order over HTTP from two replicas of {@code WebShop}, which has Spring MVC and JPA with
@@ -53,7 +51,7 @@ class WebShopIT {
   private static final Path LOGS = Path.of("target", "jobs", "web");
 
   @TempDir private static Path directory;
-  private static BootBuild build;
+  private static Path jar;
 
   private record Replica(BootReplica process, int port, AtomicInteger sales) {}
 
@@ -70,12 +68,9 @@ class WebShopIT {
 
   @BeforeAll
   @Timeout(900)
-  static void buildJars() throws Exception {
+  static void buildJar() throws Exception {
     assumeTrue(SqlServer.Kind.POSTGRESQL.isInstalled(), "PostgreSQL is not installed");
-    build =
-        new BootBuild(
-            directory,
-            BootBuild.VERSIONS.stream().map(boot -> new Variant(boot, Kind.JPA)).toList());
+    jar = new BootBuild(directory, Kind.JPA).jar(Kind.JPA);
   }
 
   @BeforeEach
@@ -101,23 +96,22 @@ class WebShopIT {
     server.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {BootBuild.BOOT_3, BootBuild.BOOT_4})
-  void shopThatFollowsTheGuideLosesNoUpdateThroughAStopAndAKill(String boot) throws Exception {
-    startBoth(boot);
+  @Test
+  void shopThatFollowsTheGuideLosesNoUpdateThroughAStopAndAKill() throws Exception {
+    startBoth();
     // Each replica has more buyers than connections.
     startBuyers("sales", 24);
     awaitWorkOn(0, 1);
     Replica stopped = serving.get(0);
     stopped.process.stop();
     awaitWorkOn(1);
-    serving.set(0, start(boot));
+    serving.set(0, start());
     awaitWorkOn(0, 1);
     assertThat(warnings()).isEmpty();
     Replica killed = serving.get(1);
     killed.process.kill();
     awaitWorkOn(0);
-    serving.set(1, start(boot));
+    serving.set(1, start());
     awaitWorkOn(0, 1);
     stopBuyers();
 
@@ -133,10 +127,9 @@ class WebShopIT {
     assertThat(warnings()).allMatch(line -> line.contains("Stock#report"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {BootBuild.BOOT_3, BootBuild.BOOT_4})
-  void shopThatLoadsTheItemFirstLosesNoUpdate(String boot) throws Exception {
-    startBoth(boot);
+  @Test
+  void shopThatLoadsTheItemFirstLosesNoUpdate() throws Exception {
+    startBoth();
     // A request keeps its connection while it waits, so the pool must be larger than this.
     startBuyers("checked-sales", 8);
     awaitWorkOn(0, 1);
@@ -147,12 +140,12 @@ class WebShopIT {
     assertThat(warnings()).isEmpty();
   }
 
-  private void startBoth(String boot) throws IOException {
-    serving.set(0, start(boot));
-    serving.set(1, start(boot));
+  private void startBoth() throws IOException {
+    serving.set(0, start());
+    serving.set(1, start());
   }
 
-  private Replica start(String boot) throws IOException {
+  private Replica start() throws IOException {
     int port = Ports.free();
     List<String> all =
         List.of(
@@ -161,8 +154,7 @@ class WebShopIT {
             "election.engine=jdbc",
             "server.address=127.0.0.1",
             "server.port=" + port);
-    BootReplica process =
-        new BootReplica(build.jar(new Variant(boot, Kind.JPA)), Files.createDirectories(LOGS), all);
+    BootReplica process = new BootReplica(jar, Files.createDirectories(LOGS), all);
     Replica replica = new Replica(process, port, new AtomicInteger());
     started.add(replica);
     process.awaitReady();

@@ -22,9 +22,9 @@ import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** O13: the retries and limits that Spring Framework 7 has added. */
+/** O13: the retries and limits of Spring Framework itself. */
 @ExtendWith(OutputCaptureExtension.class)
-class Boot4NeighboursTest {
+class ResilienceNeighboursTest {
 
   private static final String LEAP_DAY = "0 0 0 29 2 *";
 
