@@ -20,13 +20,13 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.context.TestContextManager;
 
 /**
- * The jar in {@code release/applications}, which was compiled against 1.1.0, runs on this version.
+ * The jar in {@code release/applications}, which was compiled against 2.0.0, runs on this version.
  * On an empty database, each part must print what it printed on that release.
  */
 @Timeout(180)
 class PinnedApplicationTest {
 
-  private static final Path JAR = Path.of("../../release/applications/4445392c/application.jar");
+  private static final Path JAR = Path.of("../../release/applications/184e38417/application.jar");
 
   private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
   private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
@@ -69,19 +69,33 @@ class PinnedApplicationTest {
   }
 
   @Test
-  void fenceRollsBackAfterASuccessor() throws Exception {
-    assertThat(run("fence")).isEqualTo("LEASE_LOST bookings=[1]");
+  void transferHoldsBothKeys() throws Exception {
+    assertThat(run("several keys"))
+        .isEqualTo(
+            "[BUSY, BUSY, third=100, ran=false, held=[election-key/account=1, election-key/account=2]] balances=[93, 107, 100]");
   }
 
-  /** A deposit fails if its token is below the last one of its account. */
+  @Test
+  void lockReadsTheCallersEntityAgain() throws Exception {
+    assertThat(run("entities")).isEqualTo("held=123 balances=[123]");
+  }
+
+  @Test
+  void fenceRollsBackAfterASuccessor() throws Exception {
+    assertThat(run("fence")).isEqualTo("LEASE_LOST LEASE_LOST entries=[booking, correction]");
+  }
+
+  /** The rows are from 1.1.0. A deposit fails if its token is below the last one of its account. */
   @Test
   void continuesOnTheRowsOfItsCrashedPredecessor() throws Exception {
     // The day moves back, also in the epoch milliseconds, so the rows are old on every machine.
+    // The ttl shrinks to a second, since StoredKeysTest checks the wait for the stored one.
     new JdbcTemplate(new DriverManagerDataSource(url))
         .execute(
             StoredRowsTest.dump("4445392c")
                 .replace("'2027-01-05 ", "'2021-01-05 ")
-                .replace("\":17991702", "\":16098678"));
+                .replace("\":17991702", "\":16098678")
+                .replace(", 10000, ", ", 1000, "));
 
     assertThat(run("keys")).endsWith("balances=[333, 309]");
     assertThat(run("jobs"))
@@ -95,7 +109,7 @@ class PinnedApplicationTest {
     Class<?> type = classes.loadClass("org.acme.bank.BankTest");
     List<Method> methods =
         Stream.of(type.getMethods()).filter(each -> each.isAnnotationPresent(Test.class)).toList();
-    assertThat(methods).hasSize(3);
+    assertThat(methods).hasSize(4);
     TestContextManager spring = new TestContextManager(type);
     spring.beforeTestClass();
     try {

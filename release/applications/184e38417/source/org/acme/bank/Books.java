@@ -11,6 +11,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The jobs, and the lock {@code books}. Each run leaves a row in {@code entry}. */
 public class Books {
@@ -18,9 +19,11 @@ public class Books {
   static final long DAYS_BETWEEN_RUNS = 18_250;
 
   private final JdbcTemplate jdbc;
+  private final TransactionTemplate transaction;
 
-  public Books(DataSource database) {
-    jdbc = new JdbcTemplate(database);
+  public Books(DataSource database, TransactionTemplate transaction) {
+    this.jdbc = new JdbcTemplate(database);
+    this.transaction = transaction;
   }
 
   /** The first attempt fails, so its row is rolled back. */
@@ -45,13 +48,20 @@ public class Books {
     note("closing");
   }
 
-  @Exclusive("books")
-  @WaitAtMost("60s")
-  @Fenced
-  @Transactional
+  @Booking
   public void book(Runnable meanwhile) {
     note("booking");
     meanwhile.run();
+  }
+
+  /** Makes two entries, each in a transaction of its own. */
+  @Exclusive("books")
+  @WaitAtMost("60s")
+  @Fenced(innerTransactions = true)
+  public void correct(Runnable between) {
+    transaction.executeWithoutResult(_ -> note("correction"));
+    between.run();
+    transaction.executeWithoutResult(_ -> note("correction"));
   }
 
   @Exclusive(value = "books", onBusy = Exclusive.OnBusy.SKIP)

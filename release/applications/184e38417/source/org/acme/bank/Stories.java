@@ -2,6 +2,7 @@ package org.acme.bank;
 
 import io.election.api.Elections;
 import io.election.api.LeaderScheduler;
+import io.election.api.LockNames;
 import io.election.api.NotLeaderException;
 import io.election.api.admin.ElectionAdmin;
 import java.sql.SQLException;
@@ -35,6 +36,8 @@ public class Stories implements BinaryOperator<String> {
         case "jobs" -> jobs(ada, bob);
         case "locks" -> locks(ada, bob);
         case "keys" -> keys(ada, bob);
+        case "several keys" -> severalKeys(ada, bob);
+        case "entities" -> entities(ada, bob);
         case "fence" -> fence(ada);
         default -> throw new IllegalArgumentException(part);
       };
@@ -110,11 +113,12 @@ public class Stories implements BinaryOperator<String> {
       ConfigurableApplicationContext ada, ConfigurableApplicationContext bob) {
     List<String> seen = new CopyOnWriteArrayList<>();
     Accounts atBob = bob.getBean(Accounts.class);
+    Accounts.Shop zurich = new Accounts.Shop("Zürich");
     Runnable rival =
         () -> {
           seen.add(refusal(() -> atBob.look(1)));
           atBob.deposit(2, 100, () -> seen.add("another account"));
-          atBob.pay(new Accounts.Payment("Zürich", 7), () -> seen.add("a payment"));
+          atBob.pay(new Accounts.Payment(zurich, 7), () -> seen.add("a payment"));
         };
     ada.getBean(Accounts.class).deposit(1, 100, () -> onNewThread(rival).join());
 
@@ -139,13 +143,73 @@ public class Stories implements BinaryOperator<String> {
         });
   }
 
-  /** The second booking finds the token of a successor in its fence. */
+  /** A transfer holds both of its keys, and opposite transfers neither deadlock nor lose money. */
+  private static String severalKeys(
+      ConfigurableApplicationContext ada, ConfigurableApplicationContext bob) {
+    List<String> seen = new CopyOnWriteArrayList<>();
+    Accounts atAda = ada.getBean(Accounts.class);
+    Accounts atBob = bob.getBean(Accounts.class);
+    Stream.of(1, 2, 3).forEach(id -> atAda.deposit(id, 100, () -> {}));
+    Runnable rival =
+        () -> {
+          seen.add(refusal(() -> atBob.look(1)));
+          seen.add(refusal(() -> atBob.total(List.of(3L, 2L))));
+          seen.add("third=" + atBob.total(List.of(3L)));
+          String both = LockNames.each("account", List.of(3, 1));
+          Elections elections = bob.getBean(Elections.class);
+          seen.add("ran=" + elections.runExclusively(both, Duration.ZERO, () -> {}));
+          seen.add("held=" + heldAccounts(ada));
+        };
+    atAda.transfer(1, 2, 10, () -> onNewThread(rival).join());
+
+    Stream.of(transfers(atAda, 1, 2), transfers(atBob, 2, 1))
+        .toList()
+        .forEach(CompletableFuture::join);
+    return seen + " balances=" + ask(bob, "balance from account order by id");
+  }
+
+  private static List<String> heldAccounts(ConfigurableApplicationContext replica) {
+    return replica.getBean(ElectionAdmin.class).heldKeys("account").oldest().stream()
+        .filter(key -> key.call() != null)
+        .map(key -> key.name())
+        .sorted()
+        .toList();
+  }
+
+  private static CompletableFuture<Void> transfers(Accounts accounts, long from, long to) {
+    return onNewThread(
+        () -> {
+          for (int round = 0; round < 3; round++) {
+            accounts.transfer(from, to, from, () -> {});
+          }
+        });
+  }
+
+  /** A caller holds an entity from before another replica's deposit, and then takes its lock. */
+  private static String entities(
+      ConfigurableApplicationContext ada, ConfigurableApplicationContext bob) {
+    Accounts atAda = ada.getBean(Accounts.class);
+    atAda.deposit(1, 100, () -> {});
+    long held =
+        atAda.hold(
+            1,
+            () -> {
+              onNewThread(() -> bob.getBean(Accounts.class).deposit(1, 20, () -> {})).join();
+              atAda.deposit(1, 3, () -> {});
+            });
+    return "held=" + held + " balances=" + ask(bob, "balance from account");
+  }
+
+  /** A correction and the second booking each find the token of a successor in their fence. */
   private static String fence(ConfigurableApplicationContext ada) {
     Books books = ada.getBean(Books.class);
+    String raise = "update election_fence set token = token + 1 where name = 'books'";
+    Runnable succeed = () -> onNewThread(() -> jdbc(ada).update(raise)).join();
     books.book(() -> {});
-    String succeed = "update election_fence set token = token + 1 where name = 'books'";
-    return refusal(() -> books.book(() -> onNewThread(() -> jdbc(ada).update(succeed)).join()))
-        + (" bookings=" + ask(ada, "count(*) from entry where work = 'booking'"));
+    return refusal(() -> books.correct(succeed))
+        + (" " + refusal(() -> books.book(succeed)))
+        + (" entries="
+            + ask(ada, "work from entry where work in ('booking', 'correction') order by work"));
   }
 
   private static String refusal(Runnable call) {

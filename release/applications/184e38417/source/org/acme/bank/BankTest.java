@@ -3,6 +3,7 @@ package org.acme.bank;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.LockBusyException;
 import io.election.api.LockNames;
 import io.election.api.NotLeaderException;
 import io.election.spring.test.AutoConfigureFakeElection;
@@ -12,6 +13,7 @@ import io.election.test.FakeElections;
 import io.election.test.FakeRun;
 import io.election.test.FakeScheduler;
 import java.time.Instant;
+import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -43,11 +45,25 @@ public class BankTest {
   @Test
   public void busyAccountLeavesTheOthersFree() {
     elections.occupyLock(LockNames.of("account", 42));
-    assertThatThrownBy(() -> accounts.look(42)).isInstanceOf(NotLeaderException.class);
+    assertThatThrownBy(() -> accounts.look(42)).isInstanceOf(LockBusyException.class);
+    assertThatThrownBy(() -> accounts.total(List.of(43L, 42L)))
+        .isInstanceOf(LockBusyException.class);
     assertThat(accounts.look(43)).isEqualTo(43);
 
     elections.freeLock(LockNames.of("account", 42));
     assertThat(accounts.look(42)).isEqualTo(42);
+  }
+
+  @Test
+  public void outageRefusesEachAccount() {
+    elections.beginOutage();
+    assertThatThrownBy(() -> accounts.look(7))
+        .isInstanceOfSatisfying(
+            NotLeaderException.class,
+            refusal -> assertThat(refusal.reason()).isEqualTo(NotLeaderException.Reason.OUTAGE));
+
+    elections.endOutage();
+    assertThat(accounts.look(7)).isEqualTo(7);
   }
 
   @Test
