@@ -49,6 +49,16 @@ class StoredDirectoriesTest {
     assertThat(state.configuration().version()).isLessThan(5);
   }
 
+  @ParameterizedTest
+  @CsvSource({"file, 1, 2", "file, 2, 2", "file, 3, 2", "h2, 1, 1", "h2, 2, 1", "h2, 3, 1"})
+  void directoryWithTheMarkOfItsFoundingOpens(String store, int id, int vote) throws Exception {
+    PersistentState state = load("184e38417", store, id);
+
+    assertThat(state.term()).isOne();
+    assertThat(state.votedFor()).isEqualTo(vote);
+    assertThat(state.configuration().idsInWords()).isEqualTo("1, 2, 3");
+  }
+
   private PersistentState load(String commit, String name, int id) throws Exception {
     copy(Path.of("../release/stored", commit, name, "node-" + id));
     ElectionStoreFactory stores =

@@ -117,6 +117,15 @@ class FoundingWaitTest {
   }
 
   @Test
+  void aNodeWaitsBesideAStoredMark() throws IOException {
+    Path stored = Path.of("../release/stored/184e38417/file/node-2/election.founded");
+    Files.copy(
+        stored, Files.createDirectories(data.resolve("node-2")).resolve(stored.getFileName()));
+
+    assertThat(node().founding()).isEqualTo(Founding.ON_INIT);
+  }
+
+  @Test
   void besideItsClusterANodeSaysOnlyLaterHowToBeginAnew() throws IOException {
     runSecondNode(true);
     FoundingWait node = node();

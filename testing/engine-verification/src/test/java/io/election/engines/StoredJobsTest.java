@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.NotLeaderException;
 import io.election.api.json.JsonValue;
+import io.election.api.lease.JobHistoryEvent;
+import io.election.api.lease.JobHistoryEvent.Kind;
+import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.lease.JobStore;
@@ -24,8 +27,12 @@ import io.election.jdbc.LeaseTable;
 import io.election.kubernetes.LeaseObjects;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Each engine opens the {@link StoredJobs}, and continues on them. */
+/** Each engine opens the {@link StoredJobs} and the history of 2.0.0, and continues on them. */
 @Timeout(180)
 class StoredJobsTest {
 
@@ -70,32 +77,83 @@ class StoredJobsTest {
   void etcd() throws Exception {
     try (EtcdServers servers = Server.Etcd.started(1);
         EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
-      for (JsonValue pair : JsonValue.parse(StoredJobs.read("etcd.json")).get("kvs").elements()) {
-        HttpCalls.post(
-            servers.ports().get(0),
-            "/v3/kv/put",
-            JsonValue.object("key", pair.get("key"), "value", pair.get("value")).toString());
-      }
+      put(servers, StoredJobs.read("etcd.json"));
       checkJobs(leases.jobStore().orElseThrow(), "2026-12-30T01:43:01.541Z");
     }
+  }
+
+  /** Only the key for the latest miss still has that event. */
+  @Test
+  void etcdKeepsTheStoredMissOfAHistory() throws Exception {
+    try (EtcdServers servers = Server.Etcd.started(1);
+        EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
+      put(servers, readHistory("etcd.json"));
+      checkHistory(leases.jobStore().orElseThrow(), 8);
+    }
+  }
+
+  private static String readHistory(String file) throws IOException {
+    return Files.readString(OutsideBuild.ROOT.resolve("release/stored/184e38417").resolve(file));
+  }
+
+  /** Keeps the order of the revisions, which is that of a history. */
+  private static void put(EtcdServers servers, String answer) throws IOException {
+    List<JsonValue> pairs = new ArrayList<>(JsonValue.parse(answer).get("kvs").elements());
+    pairs.sort(Comparator.comparingLong(pair -> Long.parseLong(pair.get("mod_revision").text())));
+    for (JsonValue pair : pairs) {
+      HttpCalls.post(
+          servers.ports().get(0),
+          "/v3/kv/put",
+          JsonValue.object("key", pair.get("key"), "value", pair.get("value")).toString());
+    }
+  }
+
+  private static void checkHistory(JobStore store, int missed) throws LeaseException {
+    String id = "post/mail";
+    assertThat(find(store, id).record().result().outcome()).isEqualTo(Outcome.FAILED);
+    JobHistoryStore histories = store.history().orElseThrow();
+    List<JobHistoryEvent> stored = histories.read(List.of(id)).get(id).events();
+    assertThat(stored).hasSize(21).extracting(JobHistoryEvent::time).isSorted();
+    assertThat(stored.getFirst().kind()).isEqualTo(Kind.MISSED);
+    assertThat(stored.getFirst().count()).isEqualTo(missed);
+    assertThat(stored.subList(1, 21)).allMatch(event -> event.detail().contains("Zürich is down"));
+
+    JobHistoryEvent pause =
+        JobHistoryEvent.ofAction(Kind.PAUSED, stored.getLast().time().plusSeconds(1), "ben", "");
+    histories.append(id, List.of(pause));
+
+    List<JobHistoryEvent> continued = new ArrayList<>(stored);
+    continued.remove(1);
+    continued.add(pause);
+    assertThat(histories.read(List.of(id)).get(id).events()).isEqualTo(continued);
   }
 
   @Test
   void kubernetes() throws Exception {
     try (LeaseApi api = new LeaseApi();
-        LeaseObjects leases =
-            new LeaseObjects(
-                new ConfigBuilder(Config.empty())
-                    .withMasterUrl(api.address())
-                    .withNamespace("shop")
-                    .build(),
-                TTL)) {
-      for (JsonValue lease :
-          JsonValue.parse(StoredJobs.read("kubernetes.json")).get("items").elements()) {
-        HttpCalls.send("POST", api.address() + LeaseApi.LEASES, lease.toString());
-      }
+        LeaseObjects leases = open(api, StoredJobs.read("kubernetes.json"))) {
       checkJobs(leases.jobStore().orElseThrow(), "2026-12-30T01:43:40.105Z");
     }
+  }
+
+  @Test
+  void kubernetesKeepsTheStoredMissOfAHistory() throws Exception {
+    try (LeaseApi api = new LeaseApi();
+        LeaseObjects leases = open(api, readHistory("kubernetes.json"))) {
+      checkHistory(leases.jobStore().orElseThrow(), 14);
+    }
+  }
+
+  private static LeaseObjects open(LeaseApi api, String list) throws IOException {
+    for (JsonValue lease : JsonValue.parse(list).get("items").elements()) {
+      HttpCalls.send("POST", api.address() + LeaseApi.LEASES, lease.toString());
+    }
+    return new LeaseObjects(
+        new ConfigBuilder(Config.empty())
+            .withMasterUrl(api.address())
+            .withNamespace("shop")
+            .build(),
+        TTL);
   }
 
   private static void checkTables(DataSource database, String rareDue) throws Exception {
