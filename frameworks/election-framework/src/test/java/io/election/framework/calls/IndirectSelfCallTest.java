@@ -113,6 +113,34 @@ class IndirectSelfCallTest {
     }
   }
 
+  enum Reset implements Order {
+    ALL
+  }
+
+  sealed interface Order {}
+
+  record Buy(int count) implements Order {}
+
+  static class InPatternSwitch extends Shop {
+    public void order(Order order) {
+      switch (order) {
+        case Buy(int count) when count > 0 -> sell();
+        case Buy _ -> {}
+        case Reset.ALL -> next.sell();
+      }
+    }
+  }
+
+  static class AsSelectorOfSwitch extends Shop {
+    public void order() {
+      switch ((Object) this) {
+        case Runnable task -> task.run();
+        case Shop self -> self.sell();
+        default -> {}
+      }
+    }
+  }
+
   static class UnderAnotherLock extends Shop {
     @Exclusive("prices")
     public void order() {
@@ -140,6 +168,8 @@ class IndirectSelfCallTest {
         InInnerClass.class,
         AfterChainedConstructors.class,
         InReusedSlot.class,
+        InPatternSwitch.class,
+        AsSelectorOfSwitch.class,
         UnderAnotherLock.class,
         BesideAnExclusiveTask.class
       })
@@ -345,6 +375,17 @@ class IndirectSelfCallTest {
     }
   }
 
+  static class InComponentOfRecord extends Shop {
+    record Branch(Shop shop) {}
+
+    public void order(Object place) {
+      switch (place) {
+        case Branch(Shop shop) when shop != this -> shop.sell();
+        default -> {}
+      }
+    }
+  }
+
   static class LambdaOfALeader {
     @LeaderOnly
     public void sell() {}
@@ -363,6 +404,7 @@ class IndirectSelfCallTest {
         Reassigned.class,
         CapturesAnother.class,
         InElementOfArray.class,
+        InComponentOfRecord.class,
         LambdaOfALeader.class
       })
   void aGuardedCallStaysSilent(Class<?> bean) {
