@@ -72,11 +72,11 @@ public final class ClusterClient {
     }
     List<NodeReply> replies = new ArrayList<>();
     for (Outcome<NodeReply> outcome : result.outcomes().values()) {
-      if (outcome instanceof NotLeading<NodeReply> follower) {
-        replies.add(follower.value());
-      } else if (outcome instanceof Failed<NodeReply> failed
-          && result.given().contains(failed.failure().url())) {
-        replies.add(new Unanswered(failed.failure()));
+      switch (outcome) {
+        case NotLeading<NodeReply> follower -> replies.add(follower.value());
+        case Failed<NodeReply>(NodeException failure) when result.given().contains(failure.url()) ->
+            replies.add(new Unanswered(failure));
+        case Failed<NodeReply> _, Done<NodeReply> _ -> {}
       }
     }
     if (replies.stream().allMatch(Unanswered.class::isInstance)) {

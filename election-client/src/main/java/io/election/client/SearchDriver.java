@@ -294,21 +294,21 @@ final class SearchDriver {
     private void take(Attempt attempt, Outcome<T> outcome, long now) {
       outcomes.put(attempt.url(), outcome);
       unheard.remove(attempt.url());
-      if (outcome instanceof Done<T> done) {
-        answer = done.value();
-        if (done.isOfLeader()) {
-          search.answered(attempt, now);
-        } else {
-          search.end(attempt);
+      switch (outcome) {
+        case Done<T> done -> {
+          answer = done.value();
+          if (done.isOfLeader()) {
+            search.answered(attempt, now);
+          } else {
+            search.end(attempt);
+          }
         }
-      } else if (outcome instanceof NotLeading<T> other) {
-        search.doesNotLead(attempt, other.leader(), now);
-      } else {
-        search.failed(attempt, now);
-        if (isNamedAsLeader(attempt.url())
-            && outcome instanceof Failed<T> failed
-            && failed.failure().problem() == Problem.LOGIN_REFUSED) {
-          refusalsOfLeader++;
+        case NotLeading<T> other -> search.doesNotLead(attempt, other.leader(), now);
+        case Failed<T>(NodeException failure) -> {
+          search.failed(attempt, now);
+          if (isNamedAsLeader(attempt.url()) && failure.problem() == Problem.LOGIN_REFUSED) {
+            refusalsOfLeader++;
+          }
         }
       }
       String version = outcome instanceof Done<T> done ? done.membersVersion() : "";

@@ -192,51 +192,42 @@ public final class ElectionStateMachine {
   }
 
   private void handle(Input input) {
-    if (input instanceof Input.WakeUp) {
-      if (!stopped) {
-        deadlineRule.act();
+    switch (input) {
+      case Input.WakeUp _ -> {
+        if (!stopped) {
+          deadlineRule.act();
+        }
       }
-    } else if (input instanceof Input.RequestArrived arrived) {
-      receive(arrived);
-    } else if (input instanceof Input.LastWordsHeard heard) {
-      reply(heard.exchange(), stopped ? isStopping() : takeOverRule.told(heard.token()));
-    } else if (input instanceof Input.ResponseArrived arrived) {
-      take(arrived);
-    } else if (input instanceof Input.Stored stored) {
-      node.record.stored(stored.state(), node.now());
-      recordIsWritten();
-    } else if (input instanceof Input.StoreFailed failed) {
-      node.record.failed(failed.state(), failed.cause(), node.now());
-      if (deadlineRule.storeFailed()) {
-        recordCannotBeWritten();
+      case Input.RequestArrived arrived -> receive(arrived);
+      case Input.LastWordsHeard heard ->
+          reply(heard.exchange(), stopped ? isStopping() : takeOverRule.told(heard.token()));
+      case Input.ResponseArrived arrived -> take(arrived);
+      case Input.Stored stored -> {
+        node.record.stored(stored.state(), node.now());
+        recordIsWritten();
       }
-    } else if (input instanceof Input.HandOverRequested wish) {
-      handOverRule.requested(wish);
-    } else if (input instanceof Input.MembersChangeRequested wish) {
-      membersRule.requested(wish);
-    } else if (input instanceof Input.InitRequested wish) {
-      foundingRule.initRequested(wish);
-    } else if (input instanceof Input.WorkStopped stoppedWork) {
-      handOverRule.workStopped(stoppedWork.term());
-    } else if (input instanceof Input.TableWritten written) {
-      handOverRule.tableWritten(written);
-    } else if (input instanceof Input.LeaseSeenOver seen) {
-      deadlineRule.leaseSeenOver(seen.term());
-    } else if (input instanceof Input.LeaseCapWanted wish) {
-      leaseCapRule.wanted(wish.millis());
-    } else if (input instanceof Input.WorkElsewhereExpected) {
-      node.pace.neverShorten(node.now());
-      node.slowDown();
-    } else if (input instanceof Input.WorkLeaseWanted wish) {
-      node.wantWorkLease(wish.nanos());
-    } else if (input instanceof Input.StartedCold) {
-      leaseRule.startedCold();
-    } else if (input instanceof Input.Pause) {
-      node.pause();
-    } else if (input instanceof Input.Resume) {
-      node.resume();
-    } else if (input instanceof Input.Stop) {
-      stop();
+      case Input.StoreFailed failed -> {
+        node.record.failed(failed.state(), failed.cause(), node.now());
+        if (deadlineRule.storeFailed()) {
+          recordCannotBeWritten();
+        }
+      }
+      case Input.HandOverRequested wish -> handOverRule.requested(wish);
+      case Input.MembersChangeRequested wish -> membersRule.requested(wish);
+      case Input.InitRequested wish -> foundingRule.initRequested(wish);
+      case Input.WorkStopped(long term) -> handOverRule.workStopped(term);
+      case Input.TableWritten written -> handOverRule.tableWritten(written);
+      case Input.LeaseSeenOver(long term) -> deadlineRule.leaseSeenOver(term);
+      case Input.LeaseCapWanted(long millis) -> leaseCapRule.wanted(millis);
+      case Input.WorkElsewhereExpected _ -> {
+        node.pace.neverShorten(node.now());
+        node.slowDown();
+      }
+      case Input.WorkLeaseWanted(long nanos) -> node.wantWorkLease(nanos);
+      case Input.StartedCold _ -> leaseRule.startedCold();
+      case Input.Pause _ -> node.pause();
+      case Input.Resume _ -> node.resume();
+      case Input.Stop _ -> stop();
     }
   }
 
@@ -263,16 +254,13 @@ public final class ElectionStateMachine {
   }
 
   private void answer(Input.RequestArrived arrived) {
-    if (arrived.request() instanceof HeartbeatRequest heartbeat) {
-      hear(arrived, heartbeat);
-    } else if (arrived.request() instanceof TimeoutNowRequest word) {
-      reply(arrived, takeOverRule.told(word.token()));
-    } else if (arrived.request() instanceof TableRequest part) {
-      reply(arrived, inheritedTable.take(part));
-    } else if (arrived.request() instanceof VoteRequest request && request.preVote()) {
-      reply(arrived, voteRequestRule.answerPreVote(request));
-    } else if (arrived.request() instanceof VoteRequest request) {
-      vote(arrived, request);
+    switch (arrived.request()) {
+      case HeartbeatRequest heartbeat -> hear(arrived, heartbeat);
+      case TimeoutNowRequest word -> reply(arrived, takeOverRule.told(word.token()));
+      case TableRequest part -> reply(arrived, inheritedTable.take(part));
+      case VoteRequest request when request.preVote() ->
+          reply(arrived, voteRequestRule.answerPreVote(request));
+      case VoteRequest request -> vote(arrived, request);
     }
   }
 
@@ -334,28 +322,33 @@ public final class ElectionStateMachine {
   private void take(Input.ResponseArrived arrived) {
     int peer = arrived.peer();
     PeerResponse response = arrived.response();
-    if (response instanceof Refusal refusal) {
-      standAsideRule.refused(refusal);
-    } else if (response instanceof VoteResponse vote
-        && arrived.request() instanceof VoteRequest request
-        && admission.admits(peer, vote, vote.term())) {
-      isAnswered(peer, vote.term());
-      winningRule.answered(peer, request, vote);
-    } else if (response instanceof HeartbeatResponse heartbeat
-        && arrived.request() instanceof HeartbeatRequest request
-        && admission.admits(peer, heartbeat, heartbeat.term())) {
-      isAnswered(peer, heartbeat.term());
-      leaseRule.answered(peer, request, heartbeat);
-    } else if (response instanceof TimeoutNowResponse word
-        && arrived.request() instanceof TimeoutNowRequest request
-        && admission.admits(peer, word, word.term())) {
-      isAnswered(peer, word.term());
-      handOverRule.answered(request, word);
-    } else if (response instanceof TableResponse table
-        && arrived.request() instanceof TableRequest request
-        && admission.admits(peer, table, table.term())) {
-      isAnswered(peer, table.term());
-      handOverRule.answered(request, table);
+    switch (response) {
+      case Refusal refusal -> standAsideRule.refused(refusal);
+      case VoteResponse vote
+          when arrived.request() instanceof VoteRequest request
+              && admission.admits(peer, vote, vote.term()) -> {
+        isAnswered(peer, vote.term());
+        winningRule.answered(peer, request, vote);
+      }
+      case HeartbeatResponse heartbeat
+          when arrived.request() instanceof HeartbeatRequest request
+              && admission.admits(peer, heartbeat, heartbeat.term()) -> {
+        isAnswered(peer, heartbeat.term());
+        leaseRule.answered(peer, request, heartbeat);
+      }
+      case TimeoutNowResponse word
+          when arrived.request() instanceof TimeoutNowRequest request
+              && admission.admits(peer, word, word.term()) -> {
+        isAnswered(peer, word.term());
+        handOverRule.answered(request, word);
+      }
+      case TableResponse table
+          when arrived.request() instanceof TableRequest request
+              && admission.admits(peer, table, table.term()) -> {
+        isAnswered(peer, table.term());
+        handOverRule.answered(request, table);
+      }
+      case VoteResponse _, HeartbeatResponse _, TimeoutNowResponse _, TableResponse _ -> {}
     }
     // Last: a later term that it tells ends this node's ballot in order.
     configurationRule.heard(response.sender(), false);

@@ -102,34 +102,29 @@ final class MembersRule {
   }
 
   private static int idOf(MembersChange change) {
-    if (change instanceof MembersChange.Add add) {
-      return add.member().id();
-    } else if (change instanceof MembersChange.Become become) {
-      return become.id();
-    } else if (change instanceof MembersChange.Remove remove) {
-      return remove.id();
-    }
-    return ((MembersChange.Move) change).id();
+    return switch (change) {
+      case MembersChange.Add(Member member) -> member.id();
+      case MembersChange.Become(int id, _) -> id;
+      case MembersChange.Remove(int id) -> id;
+      case MembersChange.Move(int id, _, _) -> id;
+    };
   }
 
   private List<Member> changed(MembersChange change) {
-    Configuration present = node.membership().configuration();
-    if (change instanceof MembersChange.Add add) {
-      Member added = add.member();
-      return with(new Member(added.id(), added.host(), added.port()).learningToBe(added.kind()));
-    }
-    if (change instanceof MembersChange.Remove remove) {
-      return present.without(remove.id());
-    }
-    Member member = Objects.requireNonNull(node.membership().member(idOf(change)));
-    if (change instanceof MembersChange.Move move) {
-      return with(member.at(move.host(), move.port()));
-    }
-    Member.Kind kind = ((MembersChange.Become) change).kind();
-    return with(
-        member.votes() && kind != Member.Kind.LEARNER
-            ? member.as(kind)
-            : member.learningToBe(kind));
+    return switch (change) {
+      case MembersChange.Add(Member added) ->
+          with(new Member(added.id(), added.host(), added.port()).learningToBe(added.kind()));
+      case MembersChange.Remove(int id) -> node.membership().configuration().without(id);
+      case MembersChange.Move(int id, String host, int port) ->
+          with(Objects.requireNonNull(node.membership().member(id)).at(host, port));
+      case MembersChange.Become(int id, Member.Kind kind) -> {
+        Member member = Objects.requireNonNull(node.membership().member(id));
+        yield with(
+            member.votes() && kind != Member.Kind.LEARNER
+                ? member.as(kind)
+                : member.learningToBe(kind));
+      }
+    };
   }
 
   private List<Member> with(Member member) {

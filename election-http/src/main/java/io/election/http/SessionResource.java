@@ -178,10 +178,11 @@ public class SessionResource {
   }
 
   private static @Nullable String nameToLead(Operation operation) {
-    if (operation instanceof Operation.Want want) {
-      return want.wish().name();
-    }
-    return operation instanceof Operation.Reassert claim ? claim.hold().name() : null;
+    return switch (operation) {
+      case Operation.Want want -> want.wish().name();
+      case Operation.Reassert claim -> claim.hold().name();
+      case Operation.Withdraw _, Operation.Release _ -> null;
+    };
   }
 
   private static JsonFields read(@Nullable String contentType, byte @Nullable [] body) {

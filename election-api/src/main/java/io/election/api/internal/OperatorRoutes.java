@@ -155,46 +155,45 @@ public final class OperatorRoutes {
   }
 
   private Result handOverResult(HandOverResult result) {
-    if (result instanceof HandOverResult.HandedOver done) {
-      return new Result(200, JsonValue.object("leaderId", done.leaderId(), "term", done.term()));
-    } else if (result instanceof HandOverResult.UnknownMember unknown) {
-      return unknownMember(unknown.id());
-    } else if (result instanceof HandOverResult.NotHandedOver failed) {
-      return failed.reason().contains(UnreadySuccessor.WORDS)
-          ? refused(504, UnreadySuccessor.CODE, failed.reason())
-          : new Result(504, JsonValue.object("detail", failed.reason()));
-    }
-    return notLeading();
+    return switch (result) {
+      case HandOverResult.HandedOver(int leaderId, long term) ->
+          new Result(200, JsonValue.object("leaderId", leaderId, "term", term));
+      case HandOverResult.UnknownMember(int id) -> unknownMember(id);
+      case HandOverResult.NotHandedOver(String reason) ->
+          reason.contains(UnreadySuccessor.WORDS)
+              ? refused(504, UnreadySuccessor.CODE, reason)
+              : new Result(504, JsonValue.object("detail", reason));
+      case HandOverResult.NotLeading _ -> notLeading();
+    };
   }
 
   private Result changeResult(MembersResult result) {
-    if (result instanceof MembersResult.Changed) {
-      return members();
-    } else if (result instanceof MembersResult.NotLeading) {
-      return notLeading();
-    } else if (result instanceof MembersResult.ChangeInProgress) {
-      return refused(
-          409,
-          "CHANGE_IN_PROGRESS",
-          "the last change of the members is not on the disks of a majority yet; try again in a moment");
-    } else if (result instanceof MembersResult.WouldLoseMajority lost) {
-      return refused(
-          412,
-          "WOULD_LOSE_MAJORITY",
-          lost.answering() > lost.voters() / 2
-              ? "the voters of the new list answer too slowly right now; nothing was changed, try again in a moment"
-              : String.format(
-                  Locale.ROOT,
-                  "only %d of the %d voters of the new list answer, so nobody could lead; nothing was changed",
-                  lost.answering(),
-                  lost.voters()));
-    } else if (result instanceof MembersResult.Impossible impossible) {
-      return refused(409, "IMPOSSIBLE", impossible.reason());
-    }
-    return refused(
-        504,
-        "UNKNOWN",
-        "this node ceased to lead before a majority had the new list; list the members of the next leader to see whether the change was made");
+    return switch (result) {
+      case MembersResult.Changed _ -> members();
+      case MembersResult.NotLeading _ -> notLeading();
+      case MembersResult.ChangeInProgress _ ->
+          refused(
+              409,
+              "CHANGE_IN_PROGRESS",
+              "the last change of the members is not on the disks of a majority yet; try again in a moment");
+      case MembersResult.WouldLoseMajority(int answering, int voters) ->
+          refused(
+              412,
+              "WOULD_LOSE_MAJORITY",
+              answering > voters / 2
+                  ? "the voters of the new list answer too slowly right now; nothing was changed, try again in a moment"
+                  : String.format(
+                      Locale.ROOT,
+                      "only %d of the %d voters of the new list answer, so nobody could lead; nothing was changed",
+                      answering,
+                      voters));
+      case MembersResult.Impossible(String reason) -> refused(409, "IMPOSSIBLE", reason);
+      case MembersResult.Unknown _ ->
+          refused(
+              504,
+              "UNKNOWN",
+              "this node ceased to lead before a majority had the new list; list the members of the next leader to see whether the change was made");
+    };
   }
 
   private static Result refused(int status, String reason, String detail) {

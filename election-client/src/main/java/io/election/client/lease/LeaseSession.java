@@ -270,15 +270,14 @@ public final class LeaseSession implements Leases {
   public void report(Listener listener) {
     renewedNames.forEach(listener::renewed);
     for (Change change : takeChanges()) {
-      if (change instanceof Change.Acquired acquired) {
-        listener.acquired(acquired.grant().name(), acquired.grant().token());
-      } else if (change instanceof Change.Lost lost) {
-        listener.lost(
-            lost.grant().name(),
-            lost.grant().token(),
-            lost.isTaken() ? LossReason.TRANSFERRED : LossReason.LOST_MAJORITY);
-      } else if (change instanceof Change.Unwanted unwanted) {
-        listener.transferRequested(unwanted.grant().name());
+      switch (change) {
+        case Change.Acquired(Grant grant) -> listener.acquired(grant.name(), grant.token());
+        case Change.Lost(Grant grant, boolean isTaken) ->
+            listener.lost(
+                grant.name(),
+                grant.token(),
+                isTaken ? LossReason.TRANSFERRED : LossReason.LOST_MAJORITY);
+        case Change.Unwanted(Grant grant) -> listener.transferRequested(grant.name());
       }
     }
   }

@@ -188,14 +188,12 @@ public final class ClientSession implements Leases {
     renewedNames.forEach(listener::renewed);
     Set<Change> revoked = Set.copyOf(revocations);
     for (Change change : takeChanges()) {
-      if (change instanceof Change.Acquired acquired) {
-        listener.acquired(acquired.hold().name(), acquired.hold().token());
-      } else if (change instanceof Change.Lost lost && revoked.contains(lost)) {
-        listener.revoked(lost.name(), lost.token(), leaseNanos / PART_OF_LEASE_TO_STOP_IN);
-      } else if (change instanceof Change.Lost lost) {
-        listener.lost(lost.name(), lost.token(), LossReason.LOST_MAJORITY);
-      } else if (change instanceof Change.Refused refused) {
-        listener.refused(refused.name(), refused.reason());
+      switch (change) {
+        case Change.Acquired(Hold hold) -> listener.acquired(hold.name(), hold.token());
+        case Change.Lost lost when revoked.contains(lost) ->
+            listener.revoked(lost.name(), lost.token(), leaseNanos / PART_OF_LEASE_TO_STOP_IN);
+        case Change.Lost lost -> listener.lost(lost.name(), lost.token(), LossReason.LOST_MAJORITY);
+        case Change.Refused(String name, String reason) -> listener.refused(name, reason);
       }
     }
   }
@@ -319,24 +317,34 @@ public final class ClientSession implements Leases {
   public void answered(Sent sent, NamedResponse response, long nowNanos) {
     lapse(nowNanos);
     underWay--;
-    if (response instanceof NamedResponse.Refused refusal) {
-      refused(sent.request(), refusal, nowNanos);
-      mustBeSentAgain(sent);
-    } else if (sent.request() instanceof NamedRequest.Attach attach
-        && response instanceof NamedResponse.Attached attached) {
-      if (attach.number() == attaches && isOfUse(attached)) {
-        attached(sent, attached, nowNanos);
+    switch (response) {
+      case NamedResponse.Refused refusal -> {
+        refused(sent.request(), refusal, nowNanos);
+        mustBeSentAgain(sent);
       }
-      repeating = 0;
-    } else if (sent.request() instanceof NamedRequest.KeepAlive keepAlive
-        && response instanceof NamedResponse.KeptAlive news) {
-      // N6: what is said of another life counts for nothing.
-      if (keepAlive.incarnation() == incarnation) {
-        renew(sent.sentAtNanos());
-        lapse(nowNanos);
-        reassertion.pageAnswered(nowNanos - sent.sentAtNanos(), nowNanos);
-        take(news, nowNanos);
+      case NamedResponse.Attached attached
+          when sent.request() instanceof NamedRequest.Attach attach -> {
+        if (attach.number() == attaches && isOfUse(attached)) {
+          attached(sent, attached, nowNanos);
+        }
+        repeating = 0;
       }
+      case NamedResponse.KeptAlive news
+          when sent.request() instanceof NamedRequest.KeepAlive keepAlive -> {
+        // N6: what is said of another life counts for nothing.
+        if (keepAlive.incarnation() == incarnation) {
+          renew(sent.sentAtNanos());
+          lapse(nowNanos);
+          reassertion.pageAnswered(nowNanos - sent.sentAtNanos(), nowNanos);
+          take(news, nowNanos);
+        }
+      }
+      case NamedResponse.Attached _,
+          NamedResponse.KeptAlive _,
+          NamedResponse.Candidature _,
+          NamedResponse.Ended _,
+          NamedResponse.Election _,
+          NamedResponse.Elections _ -> {}
     }
   }
 
@@ -518,15 +526,15 @@ public final class ClientSession implements Leases {
   }
 
   private void take(SessionEvent event, long nowNanos) {
-    if (event instanceof SessionEvent.Granted granted) {
-      granted(granted.hold());
-    } else if (event instanceof SessionEvent.Kept kept) {
-      kept(kept);
-    } else if (event instanceof SessionEvent.Lost lost) {
-      Desire desire = desires.get(lost.name());
-      if (desire != null && desire.hold != null && desire.hold.token() == lost.token()) {
-        revocations.add(new Change.Lost(lost.name(), lost.token()));
-        lose(desire, desire.hold, nowNanos);
+    switch (event) {
+      case SessionEvent.Granted(Hold hold) -> granted(hold);
+      case SessionEvent.Kept kept -> kept(kept);
+      case SessionEvent.Lost lost -> {
+        Desire desire = desires.get(lost.name());
+        if (desire != null && desire.hold != null && desire.hold.token() == lost.token()) {
+          revocations.add(new Change.Lost(lost.name(), lost.token()));
+          lose(desire, desire.hold, nowNanos);
+        }
       }
     }
   }

@@ -101,16 +101,13 @@ final class Mail {
 
   /** In bytes, however its name is encoded and its numbers are. */
   private static int longestText(Operation operation) {
-    if (operation instanceof Operation.Want want) {
-      return BESIDE_NAME + BYTES_A_CHARACTER * want.wish().name().length();
-    }
-    if (operation instanceof Operation.Reassert claim) {
-      Hold hold = claim.hold();
-      return BESIDE_NAME + BYTES_A_CHARACTER * hold.name().length() + hold.ticket().length();
-    }
-    return operation instanceof Operation.Release release
-        ? BESIDE_NAME + BYTES_A_CHARACTER * release.name().length()
-        : BESIDE_NAME;
+    return switch (operation) {
+      case Operation.Want want -> BESIDE_NAME + BYTES_A_CHARACTER * want.wish().name().length();
+      case Operation.Reassert(Hold hold) ->
+          BESIDE_NAME + BYTES_A_CHARACTER * hold.name().length() + hold.ticket().length();
+      case Operation.Release release -> BESIDE_NAME + BYTES_A_CHARACTER * release.name().length();
+      case Operation.Withdraw _ -> BESIDE_NAME;
+    };
   }
 
   /** What was written last may not have arrived: it is written again. */

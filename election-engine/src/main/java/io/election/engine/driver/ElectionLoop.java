@@ -383,30 +383,35 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
 
     @Override
     public void carryOut(Effect effect) {
-      if (effect instanceof Effect.Store store) {
-        storeWriter.write(store.state());
-      } else if (effect instanceof Effect.Superseded superseded) {
-        storeWriter.writeBeside(() -> supersessions.accept(superseded.supersession()));
-      } else if (effect instanceof Effect.Send send) {
-        send(addresses.of(send.peer()), send.request());
-      } else if (effect instanceof Effect.LeadershipBegan began) {
-        work.leadershipBegan(
-            new LeadershipAcquired(
-                ++lastSequence, driver.shown().leadershipOf(began.term()), now()));
-      } else if (effect instanceof Effect.LeadershipEnded ended) {
-        endWork(ended);
-      } else if (effect instanceof Effect.TableDropped) {
-        log.tableDropped(NamedEffect.TableDropped.TOO_LARGE);
-      } else if (effect instanceof Effect.VoteDecided vote) {
-        log.voteDecided(vote);
-      } else if (effect instanceof Effect.LeaderKnown known) {
-        log.leaderKnown(known);
-        work.changed(leaderChanged(known));
-      } else if (effect instanceof Effect.MembersKnown known) {
-        log.membersKnown(known.configuration());
-        work.changed(
-            new MembersChanged(
-                ++lastSequence, known.configuration(), known.term(), known.role(), now()));
+      switch (effect) {
+        case Effect.Store store -> storeWriter.write(store.state());
+        case Effect.Superseded superseded ->
+            storeWriter.writeBeside(() -> supersessions.accept(superseded.supersession()));
+        case Effect.Send(int peer, PeerRequest request) -> send(addresses.of(peer), request);
+        case Effect.LeadershipBegan began ->
+            work.leadershipBegan(
+                new LeadershipAcquired(
+                    ++lastSequence, driver.shown().leadershipOf(began.term()), now()));
+        case Effect.LeadershipEnded ended -> endWork(ended);
+        case Effect.TableDropped _ -> log.tableDropped(NamedEffect.TableDropped.TOO_LARGE);
+        case Effect.VoteDecided vote -> log.voteDecided(vote);
+        case Effect.LeaderKnown known -> {
+          log.leaderKnown(known);
+          work.changed(leaderChanged(known));
+        }
+        case Effect.MembersKnown known -> {
+          log.membersKnown(known.configuration());
+          work.changed(
+              new MembersChanged(
+                  ++lastSequence, known.configuration(), known.term(), known.role(), now()));
+        }
+        case Effect.Reply _,
+            Effect.ScheduleWakeUp _,
+            Effect.MembersChangeEnded _,
+            Effect.TableWanted _,
+            Effect.TableInherited _,
+            Effect.HeirsNamed _,
+            Effect.HandOverEnded _ -> {}
       }
     }
 
@@ -423,14 +428,16 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
 
     @Override
     public void carryOut(NamedEffect effect) {
-      if (effect instanceof NamedEffect.Conflict conflict) {
-        log.conflict(conflict);
-      } else if (effect instanceof NamedEffect.TableDropped dropped) {
-        log.tableDropped(dropped.cause());
-      } else if (effect instanceof NamedEffect.GrantsDelayed delay) {
-        log.grantsDelayed(delay.millis());
-      } else if (effect instanceof NamedEffect.Warning warning) {
-        log.namedWarning(warning.text());
+      switch (effect) {
+        case NamedEffect.Conflict conflict -> log.conflict(conflict);
+        case NamedEffect.TableDropped(String cause) -> log.tableDropped(cause);
+        case NamedEffect.GrantsDelayed(long millis) -> log.grantsDelayed(millis);
+        case NamedEffect.Warning(String text) -> log.namedWarning(text);
+        case NamedEffect.Answer _,
+            NamedEffect.Changed _,
+            NamedEffect.LeaseCapWanted _,
+            NamedEffect.TableWritten _,
+            NamedEffect.TermUsedUp _ -> {}
       }
     }
   }

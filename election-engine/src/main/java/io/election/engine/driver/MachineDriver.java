@@ -329,14 +329,19 @@ public final class MachineDriver {
 
   private void carryOut(NamedEffect effect) {
     surroundings.carryOut(effect);
-    if (effect instanceof NamedEffect.LeaseCapWanted wish) {
-      forElection.add(new Input.LeaseCapWanted(wish.millis()));
-    } else if (effect instanceof NamedEffect.TableWritten part) {
-      forElection.add(new Input.TableWritten(part.text(), part.last()));
-    } else if (effect instanceof NamedEffect.TermUsedUp) {
-      control.resign();
-    } else {
-      named.carryOut(effect);
+    switch (effect) {
+      case NamedEffect.LeaseCapWanted(long millis) ->
+          forElection.add(new Input.LeaseCapWanted(millis));
+      case NamedEffect.TableWritten(String text, boolean last) ->
+          forElection.add(new Input.TableWritten(text, last));
+      case NamedEffect.TermUsedUp _ -> control.resign();
+      case NamedEffect.Answer _,
+          NamedEffect.Changed _,
+          NamedEffect.Conflict _,
+          NamedEffect.TableDropped _,
+          NamedEffect.GrantsDelayed _,
+          NamedEffect.Warning _ ->
+          named.carryOut(effect);
     }
   }
 
@@ -362,28 +367,29 @@ public final class MachineDriver {
   }
 
   private void carryOut(Effect effect) {
-    if (effect instanceof Effect.Reply reply) {
-      requests.answer(reply.exchange(), reply.response());
-    } else if (effect instanceof Effect.HandOverEnded handOver) {
-      control.ended(handOver);
-    } else if (effect instanceof Effect.MembersChangeEnded change) {
-      control.ended(change);
-    } else if (effect instanceof Effect.ScheduleWakeUp wakeUp) {
-      progress.scheduleWakeUp(wakeUp.atNanos());
-    } else if (effect instanceof Effect.TableWanted wish) {
-      forNamed.add(new NamedInput.TableWanted(wish.isFirst(), wish.workHasStopped()));
-    } else if (effect instanceof Effect.TableInherited table) {
-      forNamed.add(new NamedInput.TableInherited(table.parts()));
-    } else if (effect instanceof Effect.LeaderKnown known) {
-      if (known.leaderId() != null && known.role() != Role.LEADER) {
-        forNamed.add(new NamedInput.OtherLeaderKnown());
+    switch (effect) {
+      case Effect.Reply reply -> requests.answer(reply.exchange(), reply.response());
+      case Effect.HandOverEnded handOver -> control.ended(handOver);
+      case Effect.MembersChangeEnded change -> control.ended(change);
+      case Effect.ScheduleWakeUp(long atNanos) -> progress.scheduleWakeUp(atNanos);
+      case Effect.TableWanted wish ->
+          forNamed.add(new NamedInput.TableWanted(wish.isFirst(), wish.workHasStopped()));
+      case Effect.TableInherited table ->
+          forNamed.add(new NamedInput.TableInherited(table.parts()));
+      case Effect.LeaderKnown known -> {
+        if (known.leaderId() != null && known.role() != Role.LEADER) {
+          forNamed.add(new NamedInput.OtherLeaderKnown());
+        }
       }
-    } else if (effect instanceof Effect.HeirsNamed named) {
-      lastWill.name(named.heirs());
-    } else if (effect instanceof Effect.LeadershipBegan began) {
-      toldTerm = began.term();
-    } else if (effect instanceof Effect.LeadershipEnded) {
-      toldTerm = null;
+      case Effect.HeirsNamed named -> lastWill.name(named.heirs());
+      case Effect.LeadershipBegan(long term) -> toldTerm = term;
+      case Effect.LeadershipEnded _ -> toldTerm = null;
+      case Effect.Store _,
+          Effect.Send _,
+          Effect.VoteDecided _,
+          Effect.MembersKnown _,
+          Effect.Superseded _,
+          Effect.TableDropped _ -> {}
     }
     surroundings.carryOut(effect);
   }

@@ -74,12 +74,15 @@ final class NamedDriver implements NamedRequestHandler {
 
   /** On the caller's thread, so that the election's does not wait for it. */
   private void checkNames(NamedRequest request) {
-    if (request instanceof NamedRequest.Candidacy candidacy) {
-      lookalikes.check(candidacy.name());
-    } else if (request instanceof NamedRequest.Attach attach) {
-      attach.claims().forEach(this::checkName);
-    } else if (request instanceof NamedRequest.KeepAlive keepAlive) {
-      keepAlive.operations().forEach(this::checkName);
+    switch (request) {
+      case NamedRequest.Candidacy candidacy -> lookalikes.check(candidacy.name());
+      case NamedRequest.Attach attach -> attach.claims().forEach(this::checkName);
+      case NamedRequest.KeepAlive keepAlive -> keepAlive.operations().forEach(this::checkName);
+      case NamedRequest.Detach _,
+          NamedRequest.Resignation _,
+          NamedRequest.Show _,
+          NamedRequest.Browse _,
+          NamedRequest.Revoke _ -> {}
     }
   }
 

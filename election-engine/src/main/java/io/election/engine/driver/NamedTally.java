@@ -63,17 +63,25 @@ public final class NamedTally {
    * @param term in which the node leads; a token of an earlier one was granted by another node
    */
   void count(NamedEffect effect, long term) {
-    if (effect instanceof NamedEffect.Answer answer) {
-      if (answer.response() instanceof NamedResponse.KeptAlive
-          || answer.response() instanceof NamedResponse.Candidature) {
-        keepAlives.increment();
+    switch (effect) {
+      case NamedEffect.Answer answer -> {
+        if (answer.response() instanceof NamedResponse.KeptAlive
+            || answer.response() instanceof NamedResponse.Candidature) {
+          keepAlives.increment();
+        }
       }
-    } else if (effect instanceof NamedEffect.Changed changed) {
-      if (changed.change().holder() != null && Numbered.term(changed.change().token()) == term) {
-        grants.increment();
+      case NamedEffect.Changed changed -> {
+        if (changed.change().holder() != null && Numbered.term(changed.change().token()) == term) {
+          grants.increment();
+        }
       }
-    } else if (effect instanceof NamedEffect.Conflict) {
-      conflicts.increment();
+      case NamedEffect.Conflict _ -> conflicts.increment();
+      case NamedEffect.LeaseCapWanted _,
+          NamedEffect.TableWritten _,
+          NamedEffect.TableDropped _,
+          NamedEffect.GrantsDelayed _,
+          NamedEffect.Warning _,
+          NamedEffect.TermUsedUp _ -> {}
     }
   }
 

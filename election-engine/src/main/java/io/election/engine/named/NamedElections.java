@@ -56,23 +56,27 @@ public final class NamedElections {
   public List<NamedEffect> step(long nowNanos, @Nullable Mandate mandate, NamedInput input) {
     List<NamedEffect> effects = new ArrayList<>();
     Office present = officeAt(nowNanos, mandate, input, effects);
-    if (input instanceof NamedInput.TableWanted wish) {
-      ship(present, wish, effects);
-    } else if (input instanceof NamedInput.OtherLeaderKnown) {
-      paused = null;
-    } else if (present == null) {
-      if (input instanceof NamedInput.Asked asked) {
-        effects.add(new NamedEffect.Answer(asked.exchange(), NOT_LEADING));
-      }
-    } else {
-      if (input instanceof NamedInput.Asked asked) {
+    switch (input) {
+      case NamedInput.TableWanted wish -> ship(present, wish, effects);
+      case NamedInput.OtherLeaderKnown _ -> paused = null;
+      case NamedInput.Asked asked when present != null -> {
         present.hear(asked);
-      } else if (input instanceof NamedInput.MemberAdded) {
-        present.endPolls();
-      } else {
-        present.act();
+        effects.addAll(present.finishStep());
       }
-      effects.addAll(present.finishStep());
+      case NamedInput.Asked asked ->
+          effects.add(new NamedEffect.Answer(asked.exchange(), NOT_LEADING));
+      case NamedInput.MemberAdded _ -> {
+        if (present != null) {
+          present.endPolls();
+          effects.addAll(present.finishStep());
+        }
+      }
+      case NamedInput.TableInherited _, NamedInput.WakeUp _ -> {
+        if (present != null) {
+          present.act();
+          effects.addAll(present.finishStep());
+        }
+      }
     }
     return effects;
   }

@@ -38,32 +38,31 @@ final class Office {
   }
 
   void hear(NamedInput.Asked asked) {
-    String principal = asked.principal();
     if (reign.readsTable()) {
       early.add(asked);
-    } else if (asked.request() instanceof NamedRequest.KeepAlive request) {
-      defaultTtlRule.retireIfTooShort(principal, request);
-      sessionRule.keepAlive(asked.exchange(), principal, request);
-    } else if (asked.request() instanceof NamedRequest.Attach request) {
-      withLease(asked, request.ttlMillis(), ttl -> sessionRule.attach(principal, request, ttl));
-    } else if (asked.request() instanceof NamedRequest.Candidacy request) {
-      withLease(asked, request.ttlMillis(), ttl -> candidacyRule.stand(principal, request, ttl));
-    } else {
-      reign.answer(asked.exchange(), answer(principal, asked.request()));
+      return;
     }
-  }
-
-  private NamedResponse answer(String principal, NamedRequest request) {
-    if (request instanceof NamedRequest.Detach detach) {
-      return sessionRule.detach(principal, detach);
-    } else if (request instanceof NamedRequest.Resignation resignation) {
-      return candidacyRule.resign(principal, resignation);
-    } else if (request instanceof NamedRequest.Browse browse) {
-      return questionRule.browse(browse);
-    } else if (request instanceof NamedRequest.Revoke revoke) {
-      return questionRule.revoke(revoke.name(), revoke.token());
+    String principal = asked.principal();
+    long exchange = asked.exchange();
+    switch (asked.request()) {
+      case NamedRequest.KeepAlive request -> {
+        defaultTtlRule.retireIfTooShort(principal, request);
+        sessionRule.keepAlive(exchange, principal, request);
+      }
+      case NamedRequest.Attach request ->
+          withLease(asked, request.ttlMillis(), ttl -> sessionRule.attach(principal, request, ttl));
+      case NamedRequest.Candidacy request ->
+          withLease(
+              asked, request.ttlMillis(), ttl -> candidacyRule.stand(principal, request, ttl));
+      case NamedRequest.Detach detach ->
+          reign.answer(exchange, sessionRule.detach(principal, detach));
+      case NamedRequest.Resignation resignation ->
+          reign.answer(exchange, candidacyRule.resign(principal, resignation));
+      case NamedRequest.Browse browse -> reign.answer(exchange, questionRule.browse(browse));
+      case NamedRequest.Revoke(String name, long token) ->
+          reign.answer(exchange, questionRule.revoke(name, token));
+      case NamedRequest.Show(String name) -> reign.answer(exchange, questionRule.show(name));
     }
-    return questionRule.show(((NamedRequest.Show) request).name());
   }
 
   private void withLease(

@@ -82,17 +82,16 @@ final class OperationRule {
   }
 
   private void apply(Session session, Operation operation) {
-    if (operation instanceof Operation.Want want) {
-      want(session, want.wish());
-    } else if (operation instanceof Operation.Withdraw withdrawal) {
-      Waiting waiting = session.wishes.get(withdrawal.wish());
-      if (waiting != null) {
-        grantRule.withdraw(waiting);
+    switch (operation) {
+      case Operation.Want want -> want(session, want.wish());
+      case Operation.Withdraw(long wish) -> {
+        Waiting waiting = session.wishes.get(wish);
+        if (waiting != null) {
+          grantRule.withdraw(waiting);
+        }
       }
-    } else if (operation instanceof Operation.Reassert claim) {
-      inheritanceRule.reassert(session, claim.hold());
-    } else if (operation instanceof Operation.Release release) {
-      release(session, release);
+      case Operation.Reassert claim -> inheritanceRule.reassert(session, claim.hold());
+      case Operation.Release release -> release(session, release);
     }
   }
 

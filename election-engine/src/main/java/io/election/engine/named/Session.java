@@ -213,12 +213,11 @@ final class Session implements Comparable<Session> {
   }
 
   private static String nameOf(SessionEvent event) {
-    if (event instanceof SessionEvent.Granted granted) {
-      return granted.hold().name();
-    }
-    return event instanceof SessionEvent.Kept kept
-        ? kept.name()
-        : ((SessionEvent.Lost) event).name();
+    return switch (event) {
+      case SessionEvent.Granted granted -> granted.hold().name();
+      case SessionEvent.Kept kept -> kept.name();
+      case SessionEvent.Lost lost -> lost.name();
+    };
   }
 
   private long pageLength(int eventsAPage) {

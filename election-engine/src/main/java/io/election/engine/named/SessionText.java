@@ -26,14 +26,13 @@ final class SessionText {
   static String write(Session session) {
     StringBuilder text = new StringBuilder();
     WordWriter words = new WordWriter(text);
-    if (session.key instanceof Session.Key.OfScript script) {
-      words.add(SCRIPT).add(script.name()).add(script.id());
-    } else if (session.key instanceof Session.Key.OfClient client) {
-      UUID id = client.session();
-      words.add(CLIENT).add(id.getMostSignificantBits()).add(id.getLeastSignificantBits());
-    } else {
+    switch (session.key) {
+      case Session.Key.OfScript(String name, String id) -> words.add(SCRIPT).add(name).add(id);
+      case Session.Key.OfClient(UUID id) ->
+          words.add(CLIENT).add(id.getMostSignificantBits()).add(id.getLeastSignificantBits());
       // A retired session is written as a script with an empty name, which no election has.
-      words.add(SCRIPT).add("").add(session.incarnation + " " + session.key.text());
+      case Session.Key.Retired retired ->
+          words.add(SCRIPT).add("").add(session.incarnation + " " + retired.text());
     }
     words
         .add(session.principal)
@@ -96,13 +95,11 @@ final class SessionText {
   }
 
   private static void write(SessionEvent event, WordWriter words) {
-    if (event instanceof SessionEvent.Granted granted) {
-      Hold hold = granted.hold();
-      words.add(GRANTED).add(hold.name()).add(hold.token()).add(hold.wish()).add(hold.ticket());
-    } else if (event instanceof SessionEvent.Kept kept) {
-      words.add(KEPT).add(kept.name()).add(kept.token());
-    } else if (event instanceof SessionEvent.Lost lost) {
-      words.add(LOST).add(lost.name()).add(lost.token());
+    switch (event) {
+      case SessionEvent.Granted(Hold hold) ->
+          words.add(GRANTED).add(hold.name()).add(hold.token()).add(hold.wish()).add(hold.ticket());
+      case SessionEvent.Kept(String name, long token) -> words.add(KEPT).add(name).add(token);
+      case SessionEvent.Lost(String name, long token) -> words.add(LOST).add(name).add(token);
     }
   }
 

@@ -34,27 +34,28 @@ public record EventDocument(String id, String name, ObjectNode fields) {
    */
   public static EventDocument of(ElectionEvent event, int nodeId) {
     String id = event.term() + "." + event.sequence();
-    if (event instanceof LeaderChanged change) {
-      Leader leader = change.leader().orElse(null);
-      return new EventDocument(
-          id,
-          leader == null ? "leader-lost" : "leader-changed",
-          fields(event, leader == null ? null : Integer.valueOf(leader.id()), change.reason()));
-    }
-    if (event instanceof LeadershipAcquired) {
-      return new EventDocument(
-          id, "leadership-acquired", fields(event, nodeId, "a majority answered its heartbeats"));
-    }
-    if (event instanceof LeadershipAtRisk) {
-      return new EventDocument(
-          id, "leadership-at-risk", fields(event, nodeId, "its lease was not renewed"));
-    }
-    if (event instanceof MembersChanged change) {
-      return new EventDocument(
-          id, "members-changed", fields(event, null, change.configuration().idsInWords()));
-    }
-    LeadershipLost lost = (LeadershipLost) event;
-    return new EventDocument(id, "leadership-lost", fields(event, null, lost.reason().name()));
+    return switch (event) {
+      case LeaderChanged change -> {
+        Leader leader = change.leader().orElse(null);
+        yield new EventDocument(
+            id,
+            leader == null ? "leader-lost" : "leader-changed",
+            fields(event, leader == null ? null : Integer.valueOf(leader.id()), change.reason()));
+      }
+      case LeadershipAcquired _ ->
+          new EventDocument(
+              id,
+              "leadership-acquired",
+              fields(event, nodeId, "a majority answered its heartbeats"));
+      case LeadershipAtRisk _ ->
+          new EventDocument(
+              id, "leadership-at-risk", fields(event, nodeId, "its lease was not renewed"));
+      case MembersChanged change ->
+          new EventDocument(
+              id, "members-changed", fields(event, null, change.configuration().idsInWords()));
+      case LeadershipLost lost ->
+          new EventDocument(id, "leadership-lost", fields(event, null, lost.reason().name()));
+    };
   }
 
   private static ObjectNode fields(ElectionEvent event, @Nullable Integer leaderId, String reason) {

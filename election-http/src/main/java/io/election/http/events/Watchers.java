@@ -5,7 +5,9 @@ import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.LeaderChanged;
 import io.election.api.LeadershipAcquired;
+import io.election.api.LeadershipAtRisk;
 import io.election.api.LeadershipLost;
+import io.election.api.MembersChanged;
 import io.election.api.Registration;
 import io.election.http.access.NodePresence;
 import io.election.http.connections.ConnectionLimit;
@@ -124,12 +126,11 @@ class Watchers {
     private @Nullable Buffer written;
 
     void add(ElectionEvent event) {
-      if (event instanceof LeaderChanged changed) {
-        leader = changed;
-      } else if (event instanceof LeadershipAcquired acquired) {
-        leadership = acquired;
-      } else if (event instanceof LeadershipLost) {
-        leadership = null;
+      switch (event) {
+        case LeaderChanged changed -> leader = changed;
+        case LeadershipAcquired acquired -> leadership = acquired;
+        case LeadershipLost _ -> leadership = null;
+        case LeadershipAtRisk _, MembersChanged _ -> {}
       }
       written = null;
     }

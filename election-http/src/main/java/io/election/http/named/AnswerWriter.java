@@ -74,17 +74,14 @@ public final class AnswerWriter {
   }
 
   private static ObjectNode event(SessionEvent event) {
-    if (event instanceof SessionEvent.Granted granted) {
-      Hold hold = granted.hold();
-      return event("GRANTED", hold.name(), hold.token())
-          .put("wish", hold.wish())
-          .put("ticket", hold.ticket());
-    }
-    if (event instanceof SessionEvent.Kept kept) {
-      return event("KEPT", kept.name(), kept.token());
-    }
-    SessionEvent.Lost lost = (SessionEvent.Lost) event;
-    return event("LOST", lost.name(), lost.token());
+    return switch (event) {
+      case SessionEvent.Granted(Hold hold) ->
+          event("GRANTED", hold.name(), hold.token())
+              .put("wish", hold.wish())
+              .put("ticket", hold.ticket());
+      case SessionEvent.Kept(String name, long token) -> event("KEPT", name, token);
+      case SessionEvent.Lost(String name, long token) -> event("LOST", name, token);
+    };
   }
 
   private static ObjectNode event(String kind, String name, long token) {

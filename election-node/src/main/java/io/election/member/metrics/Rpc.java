@@ -3,6 +3,7 @@ package io.election.member.metrics;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.TableRequest;
+import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.VoteRequest;
 
 /** What one node asks of another. */
@@ -14,12 +15,11 @@ enum Rpc {
   TIMEOUT_NOW;
 
   static Rpc of(PeerRequest request) {
-    if (request instanceof VoteRequest vote) {
-      return vote.preVote() ? PRE_VOTE : REQUEST_VOTE;
-    }
-    if (request instanceof TableRequest) {
-      return NAMED_TABLE;
-    }
-    return request instanceof HeartbeatRequest ? APPEND_ENTRIES : TIMEOUT_NOW;
+    return switch (request) {
+      case VoteRequest vote -> vote.preVote() ? PRE_VOTE : REQUEST_VOTE;
+      case HeartbeatRequest _ -> APPEND_ENTRIES;
+      case TableRequest _ -> NAMED_TABLE;
+      case TimeoutNowRequest _ -> TIMEOUT_NOW;
+    };
   }
 }

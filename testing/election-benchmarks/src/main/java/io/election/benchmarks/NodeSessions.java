@@ -167,16 +167,20 @@ final class NodeSessions extends SessionLoad {
       }
       boolean isGranted = false;
       for (Change change : session.takeChanges()) {
-        if (change instanceof Change.Acquired) {
-          leads++;
-          isGranted = true;
-        } else if (change instanceof Change.Lost) {
-          leads--;
-          lost++;
-        } else if (change instanceof Change.Refused refused) {
-          names--;
-          // The names of an ended session count until they are cleared away.
-          vertx.setTimer(pauseMillis, now -> ask(List.of(refused.name())));
+        switch (change) {
+          case Change.Acquired _ -> {
+            leads++;
+            isGranted = true;
+          }
+          case Change.Lost _ -> {
+            leads--;
+            lost++;
+          }
+          case Change.Refused refused -> {
+            names--;
+            // The names of an ended session count until they are cleared away.
+            vertx.setTimer(pauseMillis, now -> ask(List.of(refused.name())));
+          }
         }
       }
       vertx.cancelTimer(timer);

@@ -64,23 +64,24 @@ final class SessionWire {
   }
 
   private static void write(Operation operation, StringBuilder json) {
-    if (operation instanceof Operation.Want want) {
-      Wish wish = want.wish();
-      json.append("{\"op\":\"WISH\",\"wish\":").append(wish.number());
-      json.append(",\"name\":\"").append(wish.name());
-      json.append("\",\"priority\":0,\"ageMs\":").append(wish.ageMillis()).append('}');
-    } else if (operation instanceof Operation.Reassert reassert) {
-      Hold hold = reassert.hold();
-      json.append("{\"op\":\"REASSERT\",\"name\":\"").append(hold.name());
-      json.append("\",\"wish\":").append(hold.wish());
-      json.append(",\"token\":\"").append(hold.token());
-      json.append("\",\"ticket\":\"").append(hold.ticket()).append("\"}");
-    } else if (operation instanceof Operation.Release release) {
-      json.append("{\"op\":\"RELEASE\",\"name\":\"").append(release.name());
-      json.append("\",\"token\":\"").append(release.token()).append("\"}");
-    } else {
-      json.append("{\"op\":\"WITHDRAW\",\"wish\":");
-      json.append(((Operation.Withdraw) operation).wish()).append('}');
+    switch (operation) {
+      case Operation.Want(Wish wish) -> {
+        json.append("{\"op\":\"WISH\",\"wish\":").append(wish.number());
+        json.append(",\"name\":\"").append(wish.name());
+        json.append("\",\"priority\":0,\"ageMs\":").append(wish.ageMillis()).append('}');
+      }
+      case Operation.Reassert(Hold hold) -> {
+        json.append("{\"op\":\"REASSERT\",\"name\":\"").append(hold.name());
+        json.append("\",\"wish\":").append(hold.wish());
+        json.append(",\"token\":\"").append(hold.token());
+        json.append("\",\"ticket\":\"").append(hold.ticket()).append("\"}");
+      }
+      case Operation.Release release -> {
+        json.append("{\"op\":\"RELEASE\",\"name\":\"").append(release.name());
+        json.append("\",\"token\":\"").append(release.token()).append("\"}");
+      }
+      case Operation.Withdraw(long wish) ->
+          json.append("{\"op\":\"WITHDRAW\",\"wish\":").append(wish).append('}');
     }
   }
 

@@ -3,7 +3,9 @@ package io.election.test;
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderChanged;
 import io.election.api.LeadershipAcquired;
+import io.election.api.LeadershipAtRisk;
 import io.election.api.LeadershipLost;
+import io.election.api.MembersChanged;
 import io.election.api.Registration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -48,12 +50,11 @@ final class Listeners {
   }
 
   private void remember(ElectionEvent event) {
-    if (event instanceof LeaderChanged change) {
-      lastLeaderChange = change;
-    } else if (event instanceof LeadershipAcquired acquired) {
-      leadership = acquired;
-    } else if (event instanceof LeadershipLost) {
-      leadership = null;
+    switch (event) {
+      case LeaderChanged change -> lastLeaderChange = change;
+      case LeadershipAcquired acquired -> leadership = acquired;
+      case LeadershipLost _ -> leadership = null;
+      case LeadershipAtRisk _, MembersChanged _ -> {}
     }
   }
 

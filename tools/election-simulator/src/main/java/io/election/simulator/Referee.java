@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the invariants what goes into a cluster's nodes and what comes out of them. Of an input it
@@ -120,39 +119,42 @@ public final class Referee implements Watcher {
 
   private void goesIn(SimulatedNode node, Input input) {
     int id = node.id();
-    TransferToken word = wordIn(input);
-    if (word != null) {
-      Moment moment = momentOf(node);
-      show(node, invariant -> invariant.wordReached(moment, word));
-    } else if (input instanceof Input.ResponseArrived arrived) {
-      Moment moment = momentOf(node);
-      show(
-          node,
-          invariant -> invariant.responseReached(moment, arrived.request(), arrived.response()));
-    } else if (input instanceof Input.HandOverRequested wish) {
-      Moment moment = momentOf(node);
-      show(node, invariant -> invariant.handOverWished(moment, wish.request()));
-    } else if (input instanceof Input.WorkStopped stopped) {
-      show(node, invariant -> invariant.workStopped(id, stopped.term()));
-    } else if (input instanceof Input.Pause) {
-      show(node, invariant -> invariant.paused(id));
-    } else if (input instanceof Input.Resume) {
-      show(node, invariant -> invariant.resumed(id));
+    switch (input) {
+      case Input.LastWordsHeard heard -> wordReached(node, heard.token());
+      case Input.RequestArrived(_, TimeoutNowRequest told) -> wordReached(node, told.token());
+      case Input.RequestArrived(_, VoteRequest vote) when vote.transfer() != null ->
+          wordReached(node, vote.transfer());
+      case Input.ResponseArrived(_, PeerRequest request, PeerResponse response) -> {
+        Moment moment = momentOf(node);
+        show(node, invariant -> invariant.responseReached(moment, request, response));
+      }
+      case Input.HandOverRequested wish -> {
+        Moment moment = momentOf(node);
+        show(node, invariant -> invariant.handOverWished(moment, wish.request()));
+      }
+      case Input.WorkStopped(long term) -> show(node, invariant -> invariant.workStopped(id, term));
+      case Input.Pause _ -> show(node, invariant -> invariant.paused(id));
+      case Input.Resume _ -> show(node, invariant -> invariant.resumed(id));
+      case Input.WakeUp _,
+          Input.RequestArrived _,
+          Input.Stored _,
+          Input.StoreFailed _,
+          Input.MembersChangeRequested _,
+          Input.InitRequested _,
+          Input.LeaseSeenOver _,
+          Input.LeaseCapWanted _,
+          Input.TableWritten _,
+          Input.WorkElsewhereExpected _,
+          Input.StartedCold _,
+          Input.WorkLeaseWanted _,
+          Input.Stop _ -> {}
     }
   }
 
-  /** By which a leader's lease is over, if the input brings it. */
-  private static @Nullable TransferToken wordIn(Input input) {
-    if (input instanceof Input.LastWordsHeard heard) {
-      return heard.token();
-    }
-    if (input instanceof Input.RequestArrived arrived) {
-      if (arrived.request() instanceof TimeoutNowRequest told) {
-        return told.token();
-      }
-      return arrived.request() instanceof VoteRequest vote ? vote.transfer() : null;
-    }
-    return null;
+  /** Shows the word by which a leader's lease is over. */
+  private void wordReached(SimulatedNode node, TransferToken word) {
+    Moment moment = momentOf(node);
+    show(node, invariant -> invariant.wordReached(moment, word));
   }
 
   private static View viewOf(SimulatedNode node) {
@@ -216,18 +218,36 @@ public final class Referee implements Watcher {
 
   @Override
   public void carriedOut(SimulatedNode node, Effect effect) {
-    if (effect instanceof Effect.LeadershipBegan began) {
-      Moment moment = momentOf(node);
-      show(node, invariant -> invariant.leadershipBegan(moment, began.term()));
-    } else if (effect instanceof Effect.LeadershipEnded ended) {
-      Moment moment = momentOf(node);
-      show(node, invariant -> invariant.leadershipEnded(moment, ended.term()));
-    } else if (effect instanceof Effect.LeaderKnown known) {
-      Moment moment = momentOf(node);
-      show(node, invariant -> invariant.leaderKnown(moment, known.leaderId(), known.term()));
-    } else if (effect instanceof Effect.HandOverEnded ended) {
-      Moment moment = momentOf(node);
-      show(node, invariant -> invariant.handOverAnswered(moment, ended.request(), ended.result()));
+    switch (effect) {
+      case Effect.LeadershipBegan began -> {
+        Moment moment = momentOf(node);
+        show(node, invariant -> invariant.leadershipBegan(moment, began.term()));
+      }
+      case Effect.LeadershipEnded ended -> {
+        Moment moment = momentOf(node);
+        show(node, invariant -> invariant.leadershipEnded(moment, ended.term()));
+      }
+      case Effect.LeaderKnown known -> {
+        Moment moment = momentOf(node);
+        show(node, invariant -> invariant.leaderKnown(moment, known.leaderId(), known.term()));
+      }
+      case Effect.HandOverEnded ended -> {
+        Moment moment = momentOf(node);
+        show(
+            node, invariant -> invariant.handOverAnswered(moment, ended.request(), ended.result()));
+      }
+      case Effect.Store _,
+          Effect.Send _,
+          Effect.Reply _,
+          Effect.ScheduleWakeUp _,
+          Effect.VoteDecided _,
+          Effect.MembersKnown _,
+          Effect.MembersChangeEnded _,
+          Effect.Superseded _,
+          Effect.TableWanted _,
+          Effect.TableInherited _,
+          Effect.TableDropped _,
+          Effect.HeirsNamed _ -> {}
     }
   }
 

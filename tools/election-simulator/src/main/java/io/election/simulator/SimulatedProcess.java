@@ -172,21 +172,29 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
       // Crashed in the middle of it.
       return;
     }
-    if (effect instanceof Effect.Store store) {
-      node.disk.write(store.state(), outcome -> ifItRuns(() -> driver.put(outcome)));
-    } else if (effect instanceof Effect.Send send) {
-      send(send.peer(), send.request());
-    } else if (effect instanceof Effect.Superseded superseded) {
-      node.supersession = superseded.supersession();
-    } else if (effect instanceof Effect.ScheduleWakeUp) {
-      node.awaitWakeUp(this);
-    } else if (effect instanceof Effect.LeadershipBegan began) {
-      if (node.work.outlivesItsProcess()) {
-        driver.lastWill().beginWorkElsewhere(began.term());
+    switch (effect) {
+      case Effect.Store store ->
+          node.disk.write(store.state(), outcome -> ifItRuns(() -> driver.put(outcome)));
+      case Effect.Send send -> send(send.peer(), send.request());
+      case Effect.Superseded superseded -> node.supersession = superseded.supersession();
+      case Effect.ScheduleWakeUp _ -> node.awaitWakeUp(this);
+      case Effect.LeadershipBegan began -> {
+        if (node.work.outlivesItsProcess()) {
+          driver.lastWill().beginWorkElsewhere(began.term());
+        }
+        node.work.begins(began.term());
       }
-      node.work.begins(began.term());
-    } else if (effect instanceof Effect.LeadershipEnded ended) {
-      node.work.isToStop(ended.term(), node::stopWork);
+      case Effect.LeadershipEnded ended -> node.work.isToStop(ended.term(), node::stopWork);
+      case Effect.Reply _,
+          Effect.LeaderKnown _,
+          Effect.VoteDecided _,
+          Effect.MembersKnown _,
+          Effect.MembersChangeEnded _,
+          Effect.TableWanted _,
+          Effect.TableInherited _,
+          Effect.TableDropped _,
+          Effect.HeirsNamed _,
+          Effect.HandOverEnded _ -> {}
     }
     node.watcher.carriedOut(node, effect);
   }

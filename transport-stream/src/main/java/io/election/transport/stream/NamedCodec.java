@@ -51,46 +51,46 @@ final class NamedCodec {
   private NamedCodec() {}
 
   static void writeRequest(FieldWriter out, NamedRequest request) {
-    if (request instanceof NamedRequest.KeepAlive keepAlive) {
-      writeSession(out.int8(KEEP_ALIVE), keepAlive.session())
-          .int64(keepAlive.incarnation())
-          .int64(keepAlive.firstOperation())
-          .list(keepAlive.operations(), NamedCodec::writeOperation)
-          .int64(keepAlive.acknowledged())
-          .int64(keepAlive.waitMillis());
-    } else if (request instanceof NamedRequest.Attach attach) {
-      writeSession(out.int8(ATTACH), attach.session())
-          .int64(attach.number())
-          .int64(attach.ttlMillis())
-          .group(attach.client(), NamedCodec::writeClient)
-          .int64(attach.term())
-          .list(attach.claims(), NamedCodec::writeOperation)
-          .int32(attach.pendingNames());
-    } else if (request instanceof NamedRequest.Detach detach) {
-      writeSession(out.int8(DETACH), detach.session()).int64(detach.incarnation());
-    } else if (request instanceof NamedRequest.Candidacy candidacy) {
-      out.int8(CANDIDACY)
-          .text(candidacy.name())
-          .text(candidacy.id())
-          .text(candidacy.instance())
-          .int64(candidacy.number())
-          .int64(candidacy.ttlMillis())
-          .text(candidacy.address())
-          .optional(
-              candidacy.held(),
-              (group, held) -> group.int64(held.term()).int64(held.token()).text(held.ticket()));
-    } else if (request instanceof NamedRequest.Resignation resignation) {
-      out.int8(RESIGNATION)
-          .text(resignation.name())
-          .text(resignation.id())
-          .text(resignation.instance())
-          .int64(resignation.number());
-    } else if (request instanceof NamedRequest.Show show) {
-      out.int8(SHOW).text(show.name());
-    } else if (request instanceof NamedRequest.Browse browse) {
-      out.int8(BROWSE).text(browse.prefix()).text(browse.after()).int32(browse.limit());
-    } else if (request instanceof NamedRequest.Revoke revoke) {
-      out.int8(REVOKE).text(revoke.name()).int64(revoke.token());
+    switch (request) {
+      case NamedRequest.KeepAlive keepAlive ->
+          writeSession(out.int8(KEEP_ALIVE), keepAlive.session())
+              .int64(keepAlive.incarnation())
+              .int64(keepAlive.firstOperation())
+              .list(keepAlive.operations(), NamedCodec::writeOperation)
+              .int64(keepAlive.acknowledged())
+              .int64(keepAlive.waitMillis());
+      case NamedRequest.Attach attach ->
+          writeSession(out.int8(ATTACH), attach.session())
+              .int64(attach.number())
+              .int64(attach.ttlMillis())
+              .group(attach.client(), NamedCodec::writeClient)
+              .int64(attach.term())
+              .list(attach.claims(), NamedCodec::writeOperation)
+              .int32(attach.pendingNames());
+      case NamedRequest.Detach detach ->
+          writeSession(out.int8(DETACH), detach.session()).int64(detach.incarnation());
+      case NamedRequest.Candidacy candidacy ->
+          out.int8(CANDIDACY)
+              .text(candidacy.name())
+              .text(candidacy.id())
+              .text(candidacy.instance())
+              .int64(candidacy.number())
+              .int64(candidacy.ttlMillis())
+              .text(candidacy.address())
+              .optional(
+                  candidacy.held(),
+                  (group, held) ->
+                      group.int64(held.term()).int64(held.token()).text(held.ticket()));
+      case NamedRequest.Resignation resignation ->
+          out.int8(RESIGNATION)
+              .text(resignation.name())
+              .text(resignation.id())
+              .text(resignation.instance())
+              .int64(resignation.number());
+      case NamedRequest.Show(String name) -> out.int8(SHOW).text(name);
+      case NamedRequest.Browse browse ->
+          out.int8(BROWSE).text(browse.prefix()).text(browse.after()).int32(browse.limit());
+      case NamedRequest.Revoke(String name, long token) -> out.int8(REVOKE).text(name).int64(token);
     }
   }
 
@@ -158,37 +158,35 @@ final class NamedCodec {
   }
 
   static void writeResponse(FieldWriter out, NamedResponse response) {
-    if (response instanceof NamedResponse.KeptAlive keptAlive) {
-      writeKeptAlive(out.int8(KEPT_ALIVE), keptAlive);
-    } else if (response instanceof NamedResponse.Attached attached) {
-      out.int8(ATTACHED)
-          .int64(attached.incarnation())
-          .int64(attached.leaseMillis())
-          .int64(attached.inheritingMillis())
-          .optional(attached.claims(), NamedCodec::writeKeptAlive)
-          .int64(attached.extensionMillis());
-    } else if (response instanceof NamedResponse.Candidature candidature) {
-      out.int8(CANDIDATURE)
-          .int64(candidature.term())
-          .optional(candidature.held(), NamedCodec::writeHold)
-          .int64(candidature.leaseMillis())
-          .int32(candidature.position())
-          .optional(candidature.holder(), NamedCodec::writeClient);
-    } else if (response instanceof NamedResponse.Ended) {
-      out.int8(ENDED);
-    } else if (response instanceof NamedResponse.Election election) {
-      writeElection(out.int8(ELECTION), election);
-    } else if (response instanceof NamedResponse.Elections elections) {
-      out.int8(ELECTIONS)
-          .list(elections.elections(), NamedCodec::writeElection)
-          .int32(elections.names())
-          .int64(elections.inheritingMillis());
-    } else if (response instanceof NamedResponse.Refused refused) {
-      out.int8(REFUSED)
-          .text(refused.reason().name())
-          .text(refused.detail())
-          .int64(refused.term())
-          .int64(refused.retryMillis());
+    switch (response) {
+      case NamedResponse.KeptAlive keptAlive -> writeKeptAlive(out.int8(KEPT_ALIVE), keptAlive);
+      case NamedResponse.Attached attached ->
+          out.int8(ATTACHED)
+              .int64(attached.incarnation())
+              .int64(attached.leaseMillis())
+              .int64(attached.inheritingMillis())
+              .optional(attached.claims(), NamedCodec::writeKeptAlive)
+              .int64(attached.extensionMillis());
+      case NamedResponse.Candidature candidature ->
+          out.int8(CANDIDATURE)
+              .int64(candidature.term())
+              .optional(candidature.held(), NamedCodec::writeHold)
+              .int64(candidature.leaseMillis())
+              .int32(candidature.position())
+              .optional(candidature.holder(), NamedCodec::writeClient);
+      case NamedResponse.Ended _ -> out.int8(ENDED);
+      case NamedResponse.Election election -> writeElection(out.int8(ELECTION), election);
+      case NamedResponse.Elections elections ->
+          out.int8(ELECTIONS)
+              .list(elections.elections(), NamedCodec::writeElection)
+              .int32(elections.names())
+              .int64(elections.inheritingMillis());
+      case NamedResponse.Refused refused ->
+          out.int8(REFUSED)
+              .text(refused.reason().name())
+              .text(refused.detail())
+              .int64(refused.term())
+              .int64(refused.retryMillis());
     }
   }
 
@@ -225,16 +223,14 @@ final class NamedCodec {
   }
 
   private static void writeOperation(FieldWriter out, Operation operation) {
-    if (operation instanceof Operation.Want want) {
-      Wish wish = want.wish();
-      out.int8(WANT).int64(wish.number()).text(wish.name());
-      out.int32(wish.priority()).int64(wish.ageMillis());
-    } else if (operation instanceof Operation.Withdraw withdraw) {
-      out.int8(WITHDRAW).int64(withdraw.wish());
-    } else if (operation instanceof Operation.Reassert reassert) {
-      out.int8(REASSERT).group(reassert.hold(), NamedCodec::writeHold);
-    } else if (operation instanceof Operation.Release release) {
-      out.int8(RELEASE).text(release.name()).int64(release.token());
+    switch (operation) {
+      case Operation.Want(Wish wish) -> {
+        out.int8(WANT).int64(wish.number()).text(wish.name());
+        out.int32(wish.priority()).int64(wish.ageMillis());
+      }
+      case Operation.Withdraw(long wish) -> out.int8(WITHDRAW).int64(wish);
+      case Operation.Reassert(Hold hold) -> out.int8(REASSERT).group(hold, NamedCodec::writeHold);
+      case Operation.Release(String name, long token) -> out.int8(RELEASE).text(name).int64(token);
     }
   }
 
@@ -252,12 +248,10 @@ final class NamedCodec {
   }
 
   private static void writeEvent(FieldWriter out, SessionEvent event) {
-    if (event instanceof SessionEvent.Granted granted) {
-      out.int8(GRANTED).group(granted.hold(), NamedCodec::writeHold);
-    } else if (event instanceof SessionEvent.Kept kept) {
-      out.int8(KEPT).text(kept.name()).int64(kept.token());
-    } else if (event instanceof SessionEvent.Lost lost) {
-      out.int8(LOST).text(lost.name()).int64(lost.token());
+    switch (event) {
+      case SessionEvent.Granted(Hold hold) -> out.int8(GRANTED).group(hold, NamedCodec::writeHold);
+      case SessionEvent.Kept(String name, long token) -> out.int8(KEPT).text(name).int64(token);
+      case SessionEvent.Lost(String name, long token) -> out.int8(LOST).text(name).int64(token);
     }
   }
 

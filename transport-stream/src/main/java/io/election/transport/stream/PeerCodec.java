@@ -36,20 +36,21 @@ final class PeerCodec {
   private PeerCodec() {}
 
   static void writeRequest(FieldWriter out, PeerRequest request) {
-    if (request instanceof HeartbeatRequest heartbeat) {
-      writeHead(out, HEARTBEAT, request)
-          .list(heartbeat.reachable(), FieldWriter::int32)
-          .text(heartbeat.transferSeal())
-          .group(heartbeat.promise(), PeerCodec::writePromise)
-          .flag(heartbeat.heir());
-    } else if (request instanceof VoteRequest vote) {
-      writeHead(out, VOTE, request)
-          .flag(vote.preVote())
-          .optional(vote.transfer(), PeerCodec::writeToken);
-    } else if (request instanceof TimeoutNowRequest timeoutNow) {
-      writeHead(out, TIMEOUT_NOW, request).text(timeoutNow.number());
-    } else if (request instanceof TableRequest table) {
-      writeHead(out, TABLE, request).int32(table.part()).flag(table.last()).text(table.text());
+    switch (request) {
+      case HeartbeatRequest heartbeat ->
+          writeHead(out, HEARTBEAT, request)
+              .list(heartbeat.reachable(), FieldWriter::int32)
+              .text(heartbeat.transferSeal())
+              .group(heartbeat.promise(), PeerCodec::writePromise)
+              .flag(heartbeat.heir());
+      case VoteRequest vote ->
+          writeHead(out, VOTE, request)
+              .flag(vote.preVote())
+              .optional(vote.transfer(), PeerCodec::writeToken);
+      case TimeoutNowRequest timeoutNow ->
+          writeHead(out, TIMEOUT_NOW, request).text(timeoutNow.number());
+      case TableRequest table ->
+          writeHead(out, TABLE, request).int32(table.part()).flag(table.last()).text(table.text());
     }
   }
 
@@ -91,22 +92,23 @@ final class PeerCodec {
   }
 
   static void writeResponse(FieldWriter out, PeerResponse response) {
-    if (response instanceof HeartbeatResponse heartbeat) {
-      out.int8(HEARTBEAT)
-          .int64(heartbeat.term())
-          .flag(heartbeat.accepted())
-          .int32(heartbeat.priority())
-          .int64(heartbeat.promisedNanos())
-          .int64(heartbeat.neededNanos());
-    } else if (response instanceof VoteResponse vote) {
-      out.int8(VOTE).int64(vote.term()).flag(vote.granted()).int64(vote.promiseLeftNanos());
-    } else if (response instanceof TimeoutNowResponse timeoutNow) {
-      out.int8(TIMEOUT_NOW).int64(timeoutNow.term()).flag(timeoutNow.accepted());
-    } else if (response instanceof TableResponse table) {
-      out.int8(TABLE).int64(table.term()).int32(table.parts());
-    } else if (response instanceof Refusal refusal) {
-      out.int8(REFUSAL).text(refusal.reason().name()).text(refusal.detail());
-      out.int64(refusal.starts());
+    switch (response) {
+      case HeartbeatResponse heartbeat ->
+          out.int8(HEARTBEAT)
+              .int64(heartbeat.term())
+              .flag(heartbeat.accepted())
+              .int32(heartbeat.priority())
+              .int64(heartbeat.promisedNanos())
+              .int64(heartbeat.neededNanos());
+      case VoteResponse vote ->
+          out.int8(VOTE).int64(vote.term()).flag(vote.granted()).int64(vote.promiseLeftNanos());
+      case TimeoutNowResponse timeoutNow ->
+          out.int8(TIMEOUT_NOW).int64(timeoutNow.term()).flag(timeoutNow.accepted());
+      case TableResponse table -> out.int8(TABLE).int64(table.term()).int32(table.parts());
+      case Refusal refusal -> {
+        out.int8(REFUSAL).text(refusal.reason().name()).text(refusal.detail());
+        out.int64(refusal.starts());
+      }
     }
   }
 
@@ -130,11 +132,13 @@ final class PeerCodec {
 
   /** Whether a response is of the kind that the request asks for. */
   static boolean answers(PeerResponse response, PeerRequest request) {
-    return response instanceof Refusal
-        || (request instanceof HeartbeatRequest && response instanceof HeartbeatResponse)
-        || (request instanceof VoteRequest && response instanceof VoteResponse)
-        || (request instanceof TimeoutNowRequest && response instanceof TimeoutNowResponse)
-        || (request instanceof TableRequest && response instanceof TableResponse);
+    return switch (response) {
+      case HeartbeatResponse _ -> request instanceof HeartbeatRequest;
+      case VoteResponse _ -> request instanceof VoteRequest;
+      case TimeoutNowResponse _ -> request instanceof TimeoutNowRequest;
+      case TableResponse _ -> request instanceof TableRequest;
+      case Refusal _ -> true;
+    };
   }
 
   /** The protocol version comes first, since the fields of another version may differ. */

@@ -113,19 +113,15 @@ public final class LateResults {
 
   private static @Nullable BaseStream<?, ?> collected(BaseStream<?, ?> stream) {
     try (stream) {
-      BaseStream<?, ?> copy;
-      if (stream instanceof Stream<?> objects) {
-        copy = objects.toList().stream();
-      } else if (stream instanceof IntStream ints) {
-        copy = Arrays.stream(ints.toArray());
-      } else if (stream instanceof LongStream longs) {
-        copy = Arrays.stream(longs.toArray());
-      } else if (stream instanceof DoubleStream doubles) {
-        copy = Arrays.stream(doubles.toArray());
-      } else {
-        return null;
-      }
-      return stream.isParallel() ? copy.parallel() : copy;
+      BaseStream<?, ?> copy =
+          switch (stream) {
+            case Stream<?> objects -> objects.toList().stream();
+            case IntStream ints -> Arrays.stream(ints.toArray());
+            case LongStream longs -> Arrays.stream(longs.toArray());
+            case DoubleStream doubles -> Arrays.stream(doubles.toArray());
+            default -> null;
+          };
+      return copy != null && stream.isParallel() ? copy.parallel() : copy;
     }
   }
 

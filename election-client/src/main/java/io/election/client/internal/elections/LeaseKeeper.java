@@ -651,76 +651,81 @@ abstract class LeaseKeeper implements KeySweep.Client {
   }
 
   private void carryOut(ClientEffect<LeasedElection> effect) {
-    if (effect instanceof ClientEffect.Began<LeasedElection> began) {
-      LeasedElection election = began.election();
-      say(
-          election.isEntered ? levelOf(election.name()) : Level.DEBUG,
-          "leads " + ElectionName.shown(election.name()) + ", with token " + began.token());
-      election.acquired(began.token());
-      risks.set(election, Long.MIN_VALUE);
-    } else if (effect instanceof ClientEffect.Ended<LeasedElection> ended) {
-      String name = ended.election().name();
-      risks.remove(ended.election());
-      if (ended.election().isEntered || ended.reason() == LossReason.LOST_MAJORITY) {
-        logLoss(name, ended.reason());
+    switch (effect) {
+      case ClientEffect.Began<LeasedElection> began -> {
+        LeasedElection election = began.election();
+        say(
+            election.isEntered ? levelOf(election.name()) : Level.DEBUG,
+            "leads " + ElectionName.shown(election.name()) + ", with token " + began.token());
+        election.acquired(began.token());
+        risks.set(election, Long.MIN_VALUE);
       }
-      ended
-          .election()
-          .lost(ended.token(), ended.reason())
-          .whenComplete(
-              (done, failure) -> step(now -> participation.workStopped(name, ended.token(), now)));
-    } else if (effect instanceof ClientEffect.DrainBegan<LeasedElection> drain) {
-      drain.election().drainBegan(drain.deadlineNanos());
-    } else if (effect instanceof ClientEffect.DeadlineLifted<LeasedElection> lifted) {
-      lifted.election().drainEnded(false);
-      say(
-          Level.INFO,
-          "has recovered, and keeps "
-              + ElectionName.shown(lifted.election().name())
-              + " until its running work has ended");
-    } else if (effect instanceof ClientEffect.DrainEnded<LeasedElection> drain) {
-      drain.election().drainEnded(drain.isTimedOut());
-    } else if (effect instanceof ClientEffect.Left<LeasedElection> left) {
-      left.election().end();
-    } else if (effect instanceof ClientEffect.Refused<LeasedElection> refused) {
-      String refusal = refusal(refused.election().name(), refused.reason());
-      if (!refusal.equals(refused.election().refusal) && remember(refusals, refusal)) {
-        warn(refusal);
+      case ClientEffect.Ended<LeasedElection> ended -> {
+        String name = ended.election().name();
+        risks.remove(ended.election());
+        if (ended.election().isEntered || ended.reason() == LossReason.LOST_MAJORITY) {
+          logLoss(name, ended.reason());
+        }
+        ended
+            .election()
+            .lost(ended.token(), ended.reason())
+            .whenComplete(
+                (done, failure) ->
+                    step(now -> participation.workStopped(name, ended.token(), now)));
       }
-      refused.election().refusal = refusal;
-      refused.election().wakeLock();
-    } else if (effect instanceof ClientEffect.TooSlow<LeasedElection> slow) {
-      warn(
-          "offers "
-              + ElectionName.shown(slow.election().name())
-              + " to other replicas, because its renewals keep coming too late; check the"
-              + " connection to the server, or raise the ttl (election.client.ttl)");
-    } else if (effect instanceof ClientEffect.Offered<LeasedElection> offer) {
-      offer.election().offered();
-      warn(
-          "offers "
-              + ElectionName.shown(offer.election().name())
-              + " to other replicas, because "
-              + offer.cause()
-              + "; it leads on if none takes over");
-    } else if (effect instanceof ClientEffect.OfferPostponed<LeasedElection> offer) {
-      warn(
-          "keeps "
-              + ElectionName.shown(offer.election().name())
-              + " for "
-              + (TimeUnit.NANOSECONDS.toSeconds(offer.nanos()) + 1)
-              + " s more, although "
-              + offer.cause()
-              + "; it has recently offered the name for the same reason");
-    } else if (effect instanceof ClientEffect.LookUp<LeasedElection> look) {
-      followed.lookUp(look.election());
-    } else if (effect instanceof ClientEffect.OnlyLocksLeft) {
-      drainedAllButLocks.complete(null);
-    } else if (effect instanceof ClientEffect.Closed) {
-      watched().forEach(LeasedElection::end);
-      // The calls that wait get their answer before the thread ends.
-      demanded.turnAll();
-      drained.complete(null);
+      case ClientEffect.DrainBegan<LeasedElection> drain ->
+          drain.election().drainBegan(drain.deadlineNanos());
+      case ClientEffect.DeadlineLifted<LeasedElection> lifted -> {
+        lifted.election().drainEnded(false);
+        say(
+            Level.INFO,
+            "has recovered, and keeps "
+                + ElectionName.shown(lifted.election().name())
+                + " until its running work has ended");
+      }
+      case ClientEffect.DrainEnded<LeasedElection> drain ->
+          drain.election().drainEnded(drain.isTimedOut());
+      case ClientEffect.Left<LeasedElection> left -> left.election().end();
+      case ClientEffect.Refused<LeasedElection> refused -> {
+        String refusal = refusal(refused.election().name(), refused.reason());
+        if (!refusal.equals(refused.election().refusal) && remember(refusals, refusal)) {
+          warn(refusal);
+        }
+        refused.election().refusal = refusal;
+        refused.election().wakeLock();
+      }
+      case ClientEffect.TooSlow<LeasedElection> slow ->
+          warn(
+              "offers "
+                  + ElectionName.shown(slow.election().name())
+                  + " to other replicas, because its renewals keep coming too late; check the"
+                  + " connection to the server, or raise the ttl (election.client.ttl)");
+      case ClientEffect.Offered<LeasedElection> offer -> {
+        offer.election().offered();
+        warn(
+            "offers "
+                + ElectionName.shown(offer.election().name())
+                + " to other replicas, because "
+                + offer.cause()
+                + "; it leads on if none takes over");
+      }
+      case ClientEffect.OfferPostponed<LeasedElection> offer ->
+          warn(
+              "keeps "
+                  + ElectionName.shown(offer.election().name())
+                  + " for "
+                  + (TimeUnit.NANOSECONDS.toSeconds(offer.nanos()) + 1)
+                  + " s more, although "
+                  + offer.cause()
+                  + "; it has recently offered the name for the same reason");
+      case ClientEffect.LookUp<LeasedElection> look -> followed.lookUp(look.election());
+      case ClientEffect.OnlyLocksLeft<LeasedElection> _ -> drainedAllButLocks.complete(null);
+      case ClientEffect.Closed<LeasedElection> _ -> {
+        watched().forEach(LeasedElection::end);
+        // The calls that wait get their answer before the thread ends.
+        demanded.turnAll();
+        drained.complete(null);
+      }
     }
   }
 

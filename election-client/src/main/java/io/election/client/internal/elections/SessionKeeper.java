@@ -287,24 +287,28 @@ public final class SessionKeeper extends LeaseKeeper {
                 && refused.reason() == NamedResponse.Reason.NOT_LEADING
             ? refused.detail()
             : null;
-    if (response instanceof NamedResponse.Attached attached
-        && attached.incarnation() != loggedIncarnation) {
-      loggedIncarnation = attached.incarnation();
-      warnIfShortened(attached.leaseMillis());
-      leaseNanos = Math.min(attached.leaseMillis() * 1_000_000, ttlNanos);
-      hasNoTrouble();
-      if (attached.inheritingMillis() > 0) {
-        report(Level.INFO, describe(attached));
-      } else {
-        say(Level.INFO, describe(attached));
+    switch (response) {
+      case NamedResponse.Attached attached when attached.incarnation() != loggedIncarnation -> {
+        loggedIncarnation = attached.incarnation();
+        warnIfShortened(attached.leaseMillis());
+        leaseNanos = Math.min(attached.leaseMillis() * 1_000_000, ttlNanos);
+        hasNoTrouble();
+        if (attached.inheritingMillis() > 0) {
+          report(Level.INFO, describe(attached));
+        } else {
+          say(Level.INFO, describe(attached));
+        }
+        if (attached.leaseMillis() > ttlNanos / 1_000_000) {
+          say(Level.INFO, "its lease is " + attached.leaseMillis() + " ms, to outlast a fail-over");
+        }
       }
-      if (attached.leaseMillis() > ttlNanos / 1_000_000) {
-        say(Level.INFO, "its lease is " + attached.leaseMillis() + " ms, to outlast a fail-over");
-      }
-    } else if (response instanceof NamedResponse.KeptAlive) {
-      hasNoTrouble();
-    } else if (response instanceof NamedResponse.Refused refused) {
-      say(Level.DEBUG, refused.detail());
+      case NamedResponse.KeptAlive _ -> hasNoTrouble();
+      case NamedResponse.Refused refused -> say(Level.DEBUG, refused.detail());
+      case NamedResponse.Attached _,
+          NamedResponse.Candidature _,
+          NamedResponse.Ended _,
+          NamedResponse.Election _,
+          NamedResponse.Elections _ -> {}
     }
     synchronized (session) {
       session.answered(sent, response, clock.getAsLong());

@@ -25,15 +25,18 @@ public final class SessionJson {
 
   /** Where a session's requests go. */
   public static String path(NamedRequest request) {
-    if (request instanceof NamedRequest.Browse browse) {
-      return BrowseJson.path(browse);
-    }
-    if (request instanceof Attach attach) {
-      return path(attach.session()) + "/attach";
-    }
-    return request instanceof KeepAlive keepAlive
-        ? path(keepAlive.session()) + "/keep-alive"
-        : path(((NamedRequest.Detach) request).session());
+    return switch (request) {
+      case NamedRequest.Browse browse -> BrowseJson.path(browse);
+      case Attach attach -> path(attach.session()) + "/attach";
+      case KeepAlive keepAlive -> path(keepAlive.session()) + "/keep-alive";
+      case NamedRequest.Detach detach -> path(detach.session());
+      case NamedRequest.Candidacy _,
+          NamedRequest.Resignation _,
+          NamedRequest.Show _,
+          NamedRequest.Revoke _ ->
+          throw new IllegalArgumentException(
+              "a session sends no " + request.getClass().getSimpleName());
+    };
   }
 
   /** Where the WebSocket of a session is opened. */
@@ -74,38 +77,35 @@ public final class SessionJson {
   }
 
   private static JsonValue write(Operation operation) {
-    if (operation instanceof Operation.Want want) {
-      Wish wish = want.wish();
-      return JsonValue.object(
-          "op",
-          "WISH",
-          "wish",
-          wish.number(),
-          "name",
-          wish.name(),
-          "priority",
-          wish.priority(),
-          "ageMs",
-          wish.ageMillis());
-    } else if (operation instanceof Operation.Withdraw withdraw) {
-      return JsonValue.object("op", "WITHDRAW", "wish", withdraw.wish());
-    } else if (operation instanceof Operation.Reassert reassert) {
-      Hold hold = reassert.hold();
-      return JsonValue.object(
-          "op",
-          "REASSERT",
-          "name",
-          hold.name(),
-          "wish",
-          hold.wish(),
-          "token",
-          String.valueOf(hold.token()),
-          "ticket",
-          hold.ticket());
-    }
-    Operation.Release release = (Operation.Release) operation;
-    return JsonValue.object(
-        "op", "RELEASE", "name", release.name(), "token", String.valueOf(release.token()));
+    return switch (operation) {
+      case Operation.Want(Wish wish) ->
+          JsonValue.object(
+              "op",
+              "WISH",
+              "wish",
+              wish.number(),
+              "name",
+              wish.name(),
+              "priority",
+              wish.priority(),
+              "ageMs",
+              wish.ageMillis());
+      case Operation.Withdraw(long wish) -> JsonValue.object("op", "WITHDRAW", "wish", wish);
+      case Operation.Reassert(Hold hold) ->
+          JsonValue.object(
+              "op",
+              "REASSERT",
+              "name",
+              hold.name(),
+              "wish",
+              hold.wish(),
+              "token",
+              String.valueOf(hold.token()),
+              "ticket",
+              hold.ticket());
+      case Operation.Release(String name, long token) ->
+          JsonValue.object("op", "RELEASE", "name", name, "token", String.valueOf(token));
+    };
   }
 
   /**

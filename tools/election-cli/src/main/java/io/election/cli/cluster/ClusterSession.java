@@ -125,18 +125,15 @@ final class ClusterSession {
   }
 
   private void execute(ConsoleCommand command) throws InterruptedException {
-    if (command instanceof ForNode forNode) {
-      execution.execute(forNode);
-    } else if (command instanceof ForAll forAll) {
-      switch (forAll) {
-        case START -> execution.startAll();
-        case RESIGN -> execution.resign();
-        case TRANSFER -> execution.transfer();
-        case STATUS ->
-            cluster.snapshot().nodes().stream().map(NodeView::summary).forEach(display::tell);
-        case HELP -> display.explain(ConsoleCommand.HELP);
-        case QUIT -> quit = true;
-      }
+    switch (command) {
+      case ForNode forNode -> execution.execute(forNode);
+      case ForAll.START -> execution.startAll();
+      case ForAll.RESIGN -> execution.resign();
+      case ForAll.TRANSFER -> execution.transfer();
+      case ForAll.STATUS ->
+          cluster.snapshot().nodes().stream().map(NodeView::summary).forEach(display::tell);
+      case ForAll.HELP -> display.explain(ConsoleCommand.HELP);
+      case ForAll.QUIT -> quit = true;
     }
   }
 

@@ -9,7 +9,6 @@ import io.election.cli.status.OwnLease;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException.Problem;
-import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import java.io.IOException;
@@ -57,13 +56,14 @@ final class WatchedNode {
     try {
       while (process.isAlive()) {
         long askedNanos = System.nanoTime();
-        NodeReply reply = client.ask();
-        if (reply instanceof Answered answered) {
-          latest = new Answer(OwnLease.in(answered), askedNanos, System.nanoTime());
-          everAnswered = true;
-        } else if (reply instanceof Unanswered refused
-            && refused.failure().problem() == Problem.LOGIN_REFUSED) {
-          demandsLogin = true;
+        switch (client.ask()) {
+          case Answered answered -> {
+            latest = new Answer(OwnLease.in(answered), askedNanos, System.nanoTime());
+            everAnswered = true;
+          }
+          case Unanswered refused when refused.failure().problem() == Problem.LOGIN_REFUSED ->
+              demandsLogin = true;
+          case Unanswered _ -> {}
         }
         TimeUnit.NANOSECONDS.sleep(pauseNanos(System.nanoTime() - askedNanos));
       }

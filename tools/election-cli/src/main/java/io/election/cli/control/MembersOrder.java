@@ -14,7 +14,6 @@ import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
-import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.NodeStatus;
@@ -209,22 +208,21 @@ abstract class MembersOrder implements Callable<Integer> {
     if (typed.isEmpty()) {
       return;
     }
-    NodeReply reply = NodeClient.of(typed.get(0), login.accessToProbe(typed)).ask();
-    if (reply instanceof Answered answered && answered.status().nodeId() == member.id()) {
-      say("node %d answers there", member.id());
-    } else if (reply instanceof Unanswered unanswered
-        && unanswered.failure().problem() == Problem.LOGIN_REFUSED) {
-      hint("warning: the address could not be checked: %s", unanswered.reason());
-    } else {
-      hint(
-          "warning: node %d does not answer at %s (%s); the other members cannot reach it unless it listens there; %s",
-          member.id(),
-          member.address(),
-          reply instanceof Answered other
-              ? "node " + other.status().nodeId() + " does"
-              : ((Unanswered) reply).reason(),
-          remedy);
+    switch (NodeClient.of(typed.getFirst(), login.accessToProbe(typed)).ask()) {
+      case Answered answered when answered.status().nodeId() == member.id() ->
+          say("node %d answers there", member.id());
+      case Answered other ->
+          warnOfAbsence(member, "node " + other.status().nodeId() + " does", remedy);
+      case Unanswered refused when refused.failure().problem() == Problem.LOGIN_REFUSED ->
+          hint("warning: the address could not be checked: %s", refused.reason());
+      case Unanswered unanswered -> warnOfAbsence(member, unanswered.reason(), remedy);
     }
+  }
+
+  private void warnOfAbsence(Member member, String cause, String remedy) {
+    hint(
+        "warning: node %d does not answer at %s (%s); the other members cannot reach it unless it listens there; %s",
+        member.id(), member.address(), cause, remedy);
   }
 
   private ParameterException usage(String message) {

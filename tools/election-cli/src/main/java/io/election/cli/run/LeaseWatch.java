@@ -2,7 +2,6 @@ package io.election.cli.run;
 
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
-import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import java.net.URI;
@@ -44,12 +43,12 @@ final class LeaseWatch extends LeaseSource {
   @Override
   void read(Runnable afterAnswer) {
     long askedNanos = clock.getAsLong();
-    NodeReply reply = new NodeClient(url, access, patience()).ask();
-    if (reply instanceof Answered answered) {
-      permit.answered(answered.status(), askedNanos, clock.getAsLong());
-      afterAnswer.run();
-    } else if (reply instanceof Unanswered unanswered) {
-      failure = unanswered.reason();
+    switch (new NodeClient(url, access, patience()).ask()) {
+      case Answered answered -> {
+        permit.answered(answered.status(), askedNanos, clock.getAsLong());
+        afterAnswer.run();
+      }
+      case Unanswered unanswered -> failure = unanswered.reason();
     }
   }
 

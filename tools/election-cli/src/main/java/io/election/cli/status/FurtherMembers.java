@@ -64,10 +64,12 @@ final class FurtherMembers {
   }
 
   private static boolean describes(NodeReply reply, Listed member) {
-    return reply instanceof Answered answered
-        ? answered.status().nodeId() == member.id()
-            && Objects.equals(answered.status().clusterId(), member.clusterId())
-        : ((Unanswered) reply).failure().problem() != Problem.LOGIN_REFUSED;
+    return switch (reply) {
+      case Answered answered ->
+          answered.status().nodeId() == member.id()
+              && Objects.equals(answered.status().clusterId(), member.clusterId());
+      case Unanswered unanswered -> unanswered.failure().problem() != Problem.LOGIN_REFUSED;
+    };
   }
 
   private static List<Listed> listedIn(Survey first) {

@@ -100,10 +100,9 @@ public final class StatusCommand implements Callable<Integer> {
     ArrayNode array = mapper.createArrayNode();
     for (NodeReply reply : survey.replies()) {
       ObjectNode node = array.addObject().put("url", reply.url().toString());
-      if (reply instanceof Answered answered) {
-        node.setAll(JsonTree.of(answered.json()));
-      } else if (reply instanceof Unanswered unanswered) {
-        node.put("error", unanswered.reason());
+      switch (reply) {
+        case Answered answered -> node.setAll(JsonTree.of(answered.json()));
+        case Unanswered unanswered -> node.put("error", unanswered.reason());
       }
     }
     return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(array);

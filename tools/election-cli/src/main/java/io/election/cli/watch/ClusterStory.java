@@ -79,12 +79,10 @@ final class ClusterStory {
     news.forEach(each -> noteEnd(each, nowNanos));
     long termBefore = leaderTerm;
     for (NodeNews each : news) {
-      if (each instanceof Connected connected) {
-        connected(connected, causes);
-      } else if (each instanceof Disconnected disconnected) {
-        causes.add(disconnected(disconnected));
-      } else {
-        told((Told) each, nowNanos, effects);
+      switch (each) {
+        case Connected connected -> connected(connected, causes);
+        case Disconnected disconnected -> causes.add(disconnected(disconnected));
+        case Told told -> told(told, nowNanos, effects);
       }
     }
     if (leaderTerm > termBefore) {

@@ -123,14 +123,15 @@ public final class WatchCommand implements Callable<Integer> {
 
   private ObjectNode json(NodeNews news) {
     ObjectNode json = mapper.createObjectNode().put("url", news.url().toString());
-    if (news instanceof Connected connected) {
-      json.put("nodeId", connected.nodeId()).put("event", "connected");
-    } else if (news instanceof Disconnected disconnected) {
-      json.put("event", "disconnected").put("reason", disconnected.reason());
-    } else if (news instanceof Told told) {
-      NodeEvent event = told.event();
-      json.put("nodeId", told.nodeId()).put("event", event.name()).put("id", event.id());
-      json.setAll(JsonTree.of(event.json()));
+    switch (news) {
+      case Connected connected -> json.put("nodeId", connected.nodeId()).put("event", "connected");
+      case Disconnected disconnected ->
+          json.put("event", "disconnected").put("reason", disconnected.reason());
+      case Told told -> {
+        NodeEvent event = told.event();
+        json.put("nodeId", told.nodeId()).put("event", event.name()).put("id", event.id());
+        json.setAll(JsonTree.of(event.json()));
+      }
     }
     return json;
   }

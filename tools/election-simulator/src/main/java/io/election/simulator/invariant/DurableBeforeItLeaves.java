@@ -7,7 +7,9 @@ import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
+import io.election.api.transport.Refusal;
 import io.election.api.transport.Sender;
+import io.election.api.transport.TableResponse;
 import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
@@ -30,23 +32,26 @@ public final class DurableBeforeItLeaves implements Invariant {
 
   @Override
   public void responseLeft(Moment sender, PeerRequest request, PeerResponse response) {
-    if (response instanceof VoteResponse answer) {
-      requireTerm(sender, answer.term());
-      if (request instanceof VoteRequest vote && !vote.preVote() && answer.granted()) {
-        require(
-            hasVoted(sender, vote.term(), vote.sender()),
-            "T1: node %d grants its vote in term %d with %s on its disk",
-            sender.node(),
-            vote.term(),
-            sender.onDisk());
+    switch (response) {
+      case VoteResponse answer -> {
+        requireTerm(sender, answer.term());
+        if (request instanceof VoteRequest vote && !vote.preVote() && answer.granted()) {
+          require(
+              hasVoted(sender, vote.term(), vote.sender()),
+              "T1: node %d grants its vote in term %d with %s on its disk",
+              sender.node(),
+              vote.term(),
+              sender.onDisk());
+        }
       }
-    } else if (response instanceof HeartbeatResponse answer) {
-      requireTerm(sender, answer.term());
-      if (answer.accepted()) {
-        requireTerm(sender, request.term());
+      case HeartbeatResponse answer -> {
+        requireTerm(sender, answer.term());
+        if (answer.accepted()) {
+          requireTerm(sender, request.term());
+        }
       }
-    } else if (response instanceof TimeoutNowResponse answer) {
-      requireTerm(sender, answer.term());
+      case TimeoutNowResponse answer -> requireTerm(sender, answer.term());
+      case TableResponse _, Refusal _ -> {}
     }
   }
 

@@ -4,6 +4,8 @@ import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
+import io.election.api.transport.Refusal;
+import io.election.api.transport.TableResponse;
 import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.VoteResponse;
 import java.util.HashMap;
@@ -32,12 +34,11 @@ public final class VisibleTermsNeverFall implements Invariant {
 
   @Override
   public void responseLeft(Moment sender, PeerRequest request, PeerResponse response) {
-    if (response instanceof VoteResponse answer) {
-      shows(answer.sender().nodeId(), answer.term());
-    } else if (response instanceof HeartbeatResponse answer) {
-      shows(answer.sender().nodeId(), answer.term());
-    } else if (response instanceof TimeoutNowResponse answer) {
-      shows(answer.sender().nodeId(), answer.term());
+    switch (response) {
+      case VoteResponse answer -> shows(answer.sender().nodeId(), answer.term());
+      case HeartbeatResponse answer -> shows(answer.sender().nodeId(), answer.term());
+      case TimeoutNowResponse answer -> shows(answer.sender().nodeId(), answer.term());
+      case TableResponse _, Refusal _ -> {}
     }
   }
 

@@ -154,33 +154,31 @@ final class Peer implements AutoCloseable {
   }
 
   CompletionStage<PeerResponse> send(PeerRequest request) {
-    if (request instanceof VoteRequest vote) {
-      if (!preVotes.admit(vote)) {
-        return CompletableFuture.failedStage(
-            new RejectedExecutionException(
-                "the peer is slow, and was already asked in this round"));
-      }
-      return call(votes, "/request-vote", PeerMessages.write(vote), PeerMessages::readVoteResponse);
-    }
-    if (request instanceof HeartbeatRequest heartbeat) {
-      return outage.call(
-          member.address(),
-          () ->
-              call(
-                  heartbeats,
-                  "/append-entries",
-                  PeerMessages.write(heartbeat),
-                  PeerMessages::readHeartbeatResponse));
-    }
-    if (request instanceof TableRequest part) {
-      return call(
-          tables, "/named-table", PeerMessages.write(part), PeerMessages::readTableResponse);
-    }
-    return call(
-        handOvers,
-        "/timeout-now",
-        PeerMessages.write((TimeoutNowRequest) request),
-        PeerMessages::readTimeoutNowResponse);
+    return switch (request) {
+      case VoteRequest vote when !preVotes.admit(vote) ->
+          CompletableFuture.failedStage(
+              new RejectedExecutionException(
+                  "the peer is slow, and was already asked in this round"));
+      case VoteRequest vote ->
+          call(votes, "/request-vote", PeerMessages.write(vote), PeerMessages::readVoteResponse);
+      case HeartbeatRequest heartbeat ->
+          outage.call(
+              member.address(),
+              () ->
+                  call(
+                      heartbeats,
+                      "/append-entries",
+                      PeerMessages.write(heartbeat),
+                      PeerMessages::readHeartbeatResponse));
+      case TableRequest part ->
+          call(tables, "/named-table", PeerMessages.write(part), PeerMessages::readTableResponse);
+      case TimeoutNowRequest word ->
+          call(
+              handOvers,
+              "/timeout-now",
+              PeerMessages.write(word),
+              PeerMessages::readTimeoutNowResponse);
+    };
   }
 
   private CompletionStage<PeerResponse> call(

@@ -239,18 +239,13 @@ public class PeerResource {
   }
 
   private static byte[] write(PeerResponse response) {
-    if (response instanceof VoteResponse vote) {
-      return PeerMessages.write(vote);
-    }
-    if (response instanceof HeartbeatResponse heartbeat) {
-      return PeerMessages.write(heartbeat);
-    }
-    if (response instanceof TableResponse table) {
-      return PeerMessages.write(table);
-    }
-    return response instanceof TimeoutNowResponse timeoutNow
-        ? PeerMessages.write(timeoutNow)
-        : Refusals.write((Refusal) response);
+    return switch (response) {
+      case VoteResponse vote -> PeerMessages.write(vote);
+      case HeartbeatResponse heartbeat -> PeerMessages.write(heartbeat);
+      case TableResponse table -> PeerMessages.write(table);
+      case TimeoutNowResponse timeoutNow -> PeerMessages.write(timeoutNow);
+      case Refusal refusal -> Refusals.write(refusal);
+    };
   }
 
   private static Response.ResponseBuilder answer(int status, byte[] body) {

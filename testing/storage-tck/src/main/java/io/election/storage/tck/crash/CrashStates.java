@@ -80,23 +80,25 @@ final class CrashStates {
 
   private void follow(DiskEntry entry) {
     settled = false;
-    if (entry instanceof PossibleStates changed) {
-      possible = changed;
-      settled = changed.states().size() == 1;
-    } else if (entry instanceof Force force) {
-      keep(data.stream().filter(change -> change.inode() == force.inode()).toList());
-      if (order == NameOrder.JOURNAL) {
-        keep(List.copyOf(names));
-      } else {
-        keep(names.stream().filter(change -> change.directory() == force.inode()).toList());
+    switch (entry) {
+      case PossibleStates changed -> {
+        possible = changed;
+        settled = changed.states().size() == 1;
       }
-    } else if (entry instanceof Rename rename && order == NameOrder.NONE) {
-      names.add(new Link(rename.directory(), rename.to(), rename.inode()));
-      names.add(new Unlink(rename.directory(), rename.from()));
-    } else if (entry instanceof NameChange change) {
-      names.add(change);
-    } else if (entry instanceof DataChange change) {
-      data.add(change);
+      case Force force -> {
+        keep(data.stream().filter(change -> change.inode() == force.inode()).toList());
+        if (order == NameOrder.JOURNAL) {
+          keep(List.copyOf(names));
+        } else {
+          keep(names.stream().filter(change -> change.directory() == force.inode()).toList());
+        }
+      }
+      case Rename rename when order == NameOrder.NONE -> {
+        names.add(new Link(rename.directory(), rename.to(), rename.inode()));
+        names.add(new Unlink(rename.directory(), rename.from()));
+      }
+      case NameChange change -> names.add(change);
+      case DataChange change -> data.add(change);
     }
   }
 

@@ -40,22 +40,21 @@ final class DiskImage {
   }
 
   void apply(DiskOperation operation) {
-    if (operation instanceof Link link) {
-      names(link.directory()).put(link.name(), link.inode());
-    } else if (operation instanceof MakeDirectory made) {
-      names(made.directory()).put(made.name(), made.inode());
-      names(made.inode());
-    } else if (operation instanceof Unlink unlink) {
-      names(unlink.directory()).remove(unlink.name());
-    } else if (operation instanceof Rename rename) {
-      names(rename.directory()).remove(rename.from());
-      names(rename.directory()).put(rename.to(), rename.inode());
-    } else if (operation instanceof Write write) {
-      write(write);
-    } else if (operation instanceof Truncate truncate) {
-      files.put(truncate.inode(), Arrays.copyOf(bytes(truncate.inode()), (int) truncate.size()));
-    } else if (!(operation instanceof Force)) {
-      throw new IllegalArgumentException(operation.toString());
+    switch (operation) {
+      case Link(int directory, String name, int inode) -> names(directory).put(name, inode);
+      case MakeDirectory(int directory, String name, int inode) -> {
+        names(directory).put(name, inode);
+        names(inode);
+      }
+      case Unlink(int directory, String name) -> names(directory).remove(name);
+      case Rename(int directory, String from, String to, int inode) -> {
+        names(directory).remove(from);
+        names(directory).put(to, inode);
+      }
+      case Write write -> write(write);
+      case Truncate(int inode, long size) ->
+          files.put(inode, Arrays.copyOf(bytes(inode), (int) size));
+      case Force _ -> {}
     }
   }
 

@@ -26,15 +26,18 @@ final class FlippedBits {
     DiskImage disk = new DiskImage();
     List<Write> newest = new ArrayList<>();
     for (DiskEntry entry : log) {
-      if (entry instanceof PossibleStates possible) {
-        if (possible.somethingSaved() && possible.states().size() == 1) {
-          flip(disk, newest, possible, consumer);
+      switch (entry) {
+        case PossibleStates possible -> {
+          if (possible.somethingSaved() && possible.states().size() == 1) {
+            flip(disk, newest, possible, consumer);
+          }
+          newest.clear();
         }
-        newest.clear();
-      } else if (entry instanceof DiskOperation operation) {
-        disk.apply(operation);
-        if (operation instanceof Write write) {
-          newest.add(write);
+        case DiskOperation operation -> {
+          disk.apply(operation);
+          if (operation instanceof Write write) {
+            newest.add(write);
+          }
         }
       }
     }
