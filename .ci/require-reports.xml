@@ -12,9 +12,6 @@
     </or>
   </condition>
 
-  <!-- .ci/run runs the tests that install a security manager by themselves, on Java 17. -->
-  <property name="unreported.tags" value="long|pictures|security-manager"/>
-
   <target name="require-reports" unless="partial.run">
     <delete>
       <fileset dir="${project.build.directory}" includes="*-reports/TEST-*.xml">
@@ -33,7 +30,7 @@
         </or>
         <none>
           <containsregexp expression="^(public )?(abstract class|@?interface) "/>
-          <containsregexp expression='^@Tag\("(${unreported.tags})"\)'/>
+          <containsregexp expression='^@Tag\("(long|pictures)"\)'/>
           <present targetdir="${project.build.directory}">
             <packagemapper from="*.java" to="surefire-reports/TEST-*.xml"/>
           </present>

@@ -29,7 +29,8 @@ public final class Main {
       Runnable stopped = takeOverProcess();
       ExposedSecrets.in(System.getProperties()).forEach(System.err::println);
       LauncherWatch.endWithLauncher();
-      useNoUnsafeWhereJavaWarnsOfIt();
+      // Otherwise each start prints four lines of warnings about Netty.
+      System.getProperties().putIfAbsent("io.netty.noUnsafe", "true");
       BiConsumer<Integer, Throwable> exit =
           arguments.length == 0 ? Main::helpAndExit : StartFailure::exit;
       Quarkus.run(
@@ -78,13 +79,6 @@ public final class Main {
       StartFailure.exit(exitCode, null);
     } else {
       StartFailure.exit(exitCode, failure);
-    }
-  }
-
-  /** Each start would print four lines of warnings about Netty. */
-  private static void useNoUnsafeWhereJavaWarnsOfIt() {
-    if (Runtime.version().feature() >= 24) {
-      System.getProperties().putIfAbsent("io.netty.noUnsafe", "true");
     }
   }
 }

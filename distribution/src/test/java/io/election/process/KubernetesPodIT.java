@@ -58,20 +58,13 @@ class KubernetesPodIT {
     }
   }
 
-  /** CI names Java 17 in this property. */
-  static Stream<String> javas() {
-    String own = LocalHost.jdk("java");
-    return Stream.of(own, System.getProperty("java.under.faults", own)).distinct();
-  }
-
   /** The node has the flags of the image, and so no {@code -Xmx}. */
-  @ParameterizedTest
-  @MethodSource("javas")
-  void theHeapFollowsThePodsLimitIfJavaCannotReadItsCgroup(String java) throws IOException {
+  @Test
+  void theHeapFollowsThePodsLimitIfJavaCannotReadItsCgroup() throws IOException {
     int port = Ports.consecutive(1).get(0);
     List<String> command =
         List.of(
-            java,
+            LocalHost.jdk("java"),
             "-XX:Flags=" + Path.of("node.flags").toAbsolutePath(),
             "-XX:-UseContainerSupport",
             "-XX:+PrintFlagsFinal",

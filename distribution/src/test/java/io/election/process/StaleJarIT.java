@@ -37,7 +37,7 @@ class StaleJarIT {
     Files.copy(
         Path.of("../election"), checkout.resolve("election"), StandardCopyOption.COPY_ATTRIBUTES);
     write("pom.xml");
-    program("java", "echo 'openjdk version \"17\"'");
+    program("java", "echo 'openjdk version \"25\"'");
     // It leaves the jar untouched, as a build may after a change in a module that the jar lacks.
     program("mvn", ":");
   }

@@ -225,20 +225,10 @@ final class JdkConnections
     throw new UnsupportedOperationException("leases need no WebSocket");
   }
 
-  /**
-   * The client of Java 17 has no {@code close}. Its selector thread closes all connections and ends
-   * when it is interrupted. If that thread is not found, it ends after a garbage collection.
-   */
   @Override
   protected void doClose() {
     senders.shutdownNow();
-    String client = jdk.toString();
-    String id = client.substring(client.lastIndexOf('(') + 1).replace(")", "");
-    for (Thread thread : Thread.getAllStackTraces().keySet()) {
-      if (thread.getName().equals("HttpClient-" + id + "-SelectorManager")) {
-        thread.interrupt();
-      }
-    }
+    jdk.shutdownNow();
     steps.shutdown();
   }
 

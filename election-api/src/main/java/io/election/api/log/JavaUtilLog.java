@@ -84,8 +84,6 @@ final class JavaUtilLog {
       return false;
     } catch (IllegalStateException shuttingDown) {
       return true;
-    } catch (SecurityException forbidden) {
-      return false;
     }
   }
 

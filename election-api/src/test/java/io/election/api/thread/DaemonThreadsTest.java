@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 
 class DaemonThreadsTest {
 
-  /** Java 17 does this by itself, so only a newer JDK tests our code. */
   @Test
   void threadWithoutInheritedValuesKeepsTheContextClassLoader() throws Exception {
     ClassLoader application = new ClassLoader() {};

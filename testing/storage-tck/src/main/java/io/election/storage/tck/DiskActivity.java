@@ -16,8 +16,8 @@ import jdk.jfr.consumer.RecordingFile;
 
 /**
  * What this process really writes and forces below a directory, as the JDK's flight recorder sees
- * it: no store needs a seam for it, and none can pretend. Java 17 shows every write; later releases
- * do not show those at a given position of a file, but still every force.
+ * it: no store needs a seam for it, and none can pretend. It shows every force, but no write at a
+ * given position of a file.
  */
 public final class DiskActivity {
 

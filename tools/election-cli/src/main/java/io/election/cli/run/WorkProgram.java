@@ -22,37 +22,17 @@ import org.jspecify.annotations.Nullable;
  * @param command its name and arguments
  * @param mark by which everything that it starts is found again
  * @param forked the process that is to become it; null if Java has to start one
- * @param prefix what Java starts it through
  * @param started set when it is started
  */
 record WorkProgram(
     List<String> command,
     String mark,
     @Nullable ForkedProgram forked,
-    List<String> prefix,
     AtomicBoolean started) {
 
-  /** Before version 20, Java leaves SIGQUIT blocked in its children. GNU's env unblocks it. */
-  private static final List<String> UNBLOCKING = List.of("env", "--default-signal=QUIT", "--");
-
-  static WorkProgram of(List<String> command) throws InterruptedException {
-    ForkedProgram forked = ForkedProgram.find();
-    boolean unblocks =
-        forked == null
-            && Runtime.version().feature() < 20
-            && !command.get(0).contains("=")
-            && canUnblock();
+  static WorkProgram of(List<String> command) {
     return new WorkProgram(
-        List.copyOf(command),
-        UUID.randomUUID().toString(),
-        forked,
-        unblocks ? UNBLOCKING : List.of(),
-        new AtomicBoolean());
-  }
-
-  private static boolean canUnblock() throws InterruptedException {
-    Process trial = Guard.startShell(UNBLOCKING);
-    return trial != null && trial.waitFor() == 0;
+        List.copyOf(command), UUID.randomUUID().toString(), ForkedProgram.find(), new AtomicBoolean());
   }
 
   /** The id of its process, if that is known before it starts. */
@@ -109,7 +89,7 @@ record WorkProgram(
       return forked;
     }
     ProcessBuilder builder =
-        new ProcessBuilder(Stream.concat(prefix.stream(), command.stream()).toList()).inheritIO();
+        new ProcessBuilder(command).inheritIO();
     if (wasInputClosed()) {
       builder.redirectInput(new File("/dev/null"));
     }
