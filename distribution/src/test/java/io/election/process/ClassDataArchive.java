@@ -19,9 +19,7 @@ import java.util.Map;
  */
 public final class ClassDataArchive {
 
-  /** Each version of Java has its own. */
-  private static final Path ARCHIVE =
-      Path.of("target", "node-%d.jsa".formatted(Runtime.version().feature())).toAbsolutePath();
+  private static final Path ARCHIVE = Path.of("target", "node.jsa").toAbsolutePath();
 
   /** Several JVMs test at the same time. */
   private static final Path LOCK = Path.of(ARCHIVE + ".lock");
@@ -30,7 +28,7 @@ public final class ClassDataArchive {
 
   /** The option that makes a JVM map it; a JVM that cannot goes on without. */
   public static String option() {
-    return "-XX:SharedArchiveFile=" + made();
+    return "-XX:SharedArchiveFile=" + path();
   }
 
   /** The same for a command. */
@@ -38,7 +36,7 @@ public final class ClassDataArchive {
     return option() + ".commands";
   }
 
-  private static synchronized Path made() {
+  static synchronized Path path() {
     try (FileChannel lock =
             FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock othersWait = lock.lock()) {

@@ -55,28 +55,24 @@ final class TrainingRun {
   Archives archives() throws IOException, InterruptedException {
     try {
       train();
-      // From Java 25 on, classes can be loaded and linked ahead of time (JEP 483).
-      List<String> ahead =
-          Runtime.version().feature() >= 25 ? List.of("-XX:+AOTClassLinking") : List.of();
-      return new Archives(
-          dump("nodes", classesOfNodes, ahead), dump("commands", classesOfCommands, List.of()));
+      // No -XX:+AOTClassLinking: Java refuses such an archive beside the --add-opens of plug-ins.
+      return new Archives(dump("nodes", classesOfNodes), dump("commands", classesOfCommands));
     } finally {
       processes.forEach(process -> process.destroyForcibly().onExit().join());
     }
   }
 
-  private Path dump(String name, List<Path> classLists, List<String> options)
+  private Path dump(String name, List<Path> classLists)
       throws IOException, InterruptedException {
     Path list = Files.write(directory.resolve(name + ".classes"), merged(classLists));
     Path archive = directory.resolve(name + ".jsa");
-    List<String> arguments = new ArrayList<>(options);
-    arguments.addAll(
+    List<String> arguments =
         List.of(
             "-Xshare:dump",
             "-XX:SharedClassListFile=" + list,
             "-XX:SharedArchiveFile=" + archive,
             "-cp",
-            jar.toString()));
+            jar.toString());
     if (java(arguments).waitFor() != 0) {
       throw failure("this Java cannot build a class archive");
     }
