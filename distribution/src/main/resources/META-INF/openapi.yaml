@@ -542,7 +542,7 @@ paths:
       summary: Takes a name from its holder.
       description: >-
         The next in the queue leads as soon as the holder has said that it stopped, or its lease is over. With a token, only that hold
-        ends, and never its successor. A node of version 1.1 refuses a token with 400.
+        ends, and never its successor.
       parameters:
         - {$ref: "#/components/parameters/ElectionName"}
       requestBody:
@@ -1008,7 +1008,7 @@ components:
           schema: {$ref: "#/components/schemas/NamedRefusal"}
           example: {status: 429, title: Too Many Requests, detail: "there would be more than 100000 names, the limit of a cluster", reason: LIMIT}
     NameNotAllowed:
-      description: The caller lacks the role elect, may not lead this name or is a browser, or the name has a lone surrogate. Nothing has changed.
+      description: The caller lacks the role elect, may not lead this name or is a browser. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NameRefusal"}

@@ -630,14 +630,11 @@ class ScriptedApplicationIT extends ScriptedDashboard {
     }
     assertThat(Axe.violations(page)).isEmpty();
 
-    replica.answers(
-        "/actions",
-        400,
-        "{\"detail\":\"the action must be pause, resume, run, abandon, forget, transfer or release\"}");
+    replica.answers("/actions", 409, "{\"detail\":\"that hold has ended\"}");
     press("Release 5");
     assertThat(page.question()).contains("Release the key 5?", "x2x9k/1 is interrupted");
     page.answer("yes");
-    awaitText(this::heldKeys, "A replica of version 1.1 has answered");
+    awaitText(this::heldKeys, "hold has ended");
 
     assertThat(replica.orders())
         .map(order -> order.replace("\"", ""))

@@ -65,7 +65,7 @@ final class ScriptedJobs {
         {'application':'orders','replica':'web-2','engine':'jdbc','now':'2026-03-02T09:14:05Z',
          'engineDescription':'the table public.election_lease','mayChange':true,'problems':[],
          'elections':[{'name':'orders','state':'HELD','holder':{'name':'web-1'},'token':'7'}],
-         'members':[],'partitions':[],'jobs':[%s]}
+         'drainTimeoutMs':25000,'members':[],'partitions':[],'jobs':[%s]}
         """
         .formatted(jobs)
         .replace('\'', '"');
@@ -104,7 +104,6 @@ final class ScriptedJobs {
                 + locks)
         .replaceFirst("(Stock#count'.*?'running':)null", "$1{'id':'run-1'}")
         .replaceFirst("(region1','schedule.*?'running':)null", "$1{'id':'run-2'}")
-        .replace("'members'", "'drainTimeoutMs':25000,'members'")
         .replace("Prices#update", "NightlyCustomerPriceRecalculationService#تحديث_الأسعار")
         .replace("web-1", pod)
         .replace('\'', '"');

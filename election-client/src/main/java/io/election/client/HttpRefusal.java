@@ -64,12 +64,6 @@ record HttpRefusal(URI url, String path, int httpStatus, JsonValue problem) {
   }
 
   String words() {
-    String detail = problem.get("detail").text();
-    if (httpStatus == HttpURLConnection.HTTP_BAD_REQUEST
-        && (detail.endsWith("forget, transfer or release")
-            || detail.equals("\"token\" is not known here; this request has no fields"))) {
-      return "is of version 1.1, which checks no token and lists no keys, so nothing was changed; ask a newer one";
-    }
     return hasWords() ? NodeJson.printable(problem.get("detail")) : "HTTP " + httpStatus;
   }
 

@@ -343,7 +343,7 @@ public final class NodeClient {
   }
 
   /**
-   * The same for one hold. The node refuses if that has ended, and so does a node of version 1.1.
+   * The same for one hold. The node refuses if that has ended.
    *
    * @since 2.0.0
    */

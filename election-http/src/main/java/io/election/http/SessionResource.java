@@ -73,10 +73,6 @@ public class SessionResource {
     Applicant applicant = Applicant.of(request);
     JsonFields fields = read(contentType, body);
     UUID session = session(id);
-    Optional<Response> malformed = refuseMalformed(fields, "holds", "wishes");
-    if (malformed.isPresent()) {
-      return Uni.createFrom().item(malformed.get());
-    }
     NamedRequest.Attach attach = RequestReader.attach(session, fields);
     return refuse(applicant, attach.claims())
         .map(refused -> Uni.createFrom().item(refused))
@@ -100,10 +96,6 @@ public class SessionResource {
     Applicant applicant = Applicant.of(request);
     UUID session = session(id);
     JsonFields fields = read(contentType, body);
-    Optional<Response> malformed = refuseMalformed(fields, "ops");
-    if (malformed.isPresent()) {
-      return Uni.createFrom().item(malformed.get());
-    }
     NamedRequest.KeepAlive keepAlive = RequestReader.keepAlive(session, fields);
     return refuse(applicant, keepAlive.operations())
         .map(refused -> Uni.createFrom().item(refused))
@@ -139,24 +131,6 @@ public class SessionResource {
         new NamedRequest.Detach(session(id), Target.of(request).number("incarnation")),
         NamedResponse.Ended.class,
         ended -> Json.object());
-  }
-
-  /**
-   * Refuses a name with a lone surrogate like one that the client may not lead. A client of version
-   * 0.1.0 may send one: after a 403 it does without that name, and after a 400 it would lose all.
-   */
-  private static Optional<Response> refuseMalformed(JsonFields fields, String... arrays) {
-    for (String array : arrays) {
-      for (JsonFields entry : fields.objects(array)) {
-        if (!entry.textOrNothing("op").equals("RELEASE")) {
-          String name = entry.textOrNothing("name");
-          if (ElectionName.hasLoneSurrogate(name)) {
-            return Optional.of(naming(name, new Problem(403, ElectionName.LONE_SURROGATE)));
-          }
-        }
-      }
-    }
-    return Optional.empty();
   }
 
   /** Names the first name that the client may not lead, so that it can do without. */

@@ -145,14 +145,13 @@ class SessionResourceTest {
   }
 
   @Test
-  void loneSurrogateCostsOnlyItsOwnName() {
+  void nameWithALoneSurrogateIsRefused() {
     String start = "{\"incarnation\":\"1\",\"op\":1,\"ops\":[{\"name\":\"a\\ud800\",";
-    node.answerWith(new KeptAlive(1, 1, List.of()));
 
     post("keep-alive", start + "\"op\":\"WISH\",\"wish\":1}]}")
-        .statusCode(403)
-        .body("name", equalTo("a" + (char) 0xD800));
-    post("keep-alive", start + "\"op\":\"RELEASE\",\"token\":\"1\"}]}").statusCode(200);
+        .statusCode(400)
+        .body("detail", containsString("lone surrogate"));
+    post("keep-alive", start + "\"op\":\"RELEASE\",\"token\":\"1\"}]}").statusCode(400);
   }
 
   @Test

@@ -12,10 +12,6 @@ public final class ElectionName {
   /** The longest name, in bytes of UTF-8. */
   public static final int LONGEST = 255;
 
-  /** Why a name with a {@linkplain #hasLoneSurrogate lone surrogate} is refused. */
-  public static final String LONE_SURROGATE =
-      "the name of an election must not contain a lone surrogate, which UTF-8 cannot encode";
-
   /** Blanks at either end, and characters that show as nothing or as a plain blank. */
   private static final Pattern UNSEEN =
       Pattern.compile(
@@ -45,7 +41,8 @@ public final class ElectionName {
       }
     }
     if (hasLoneSurrogate(name)) {
-      throw new IllegalArgumentException(LONE_SURROGATE);
+      throw new IllegalArgumentException(
+"the name of an election must not contain a lone surrogate, which UTF-8 cannot encode");
     }
     if (name.equals(".") || name.equals("..")) {
       throw new IllegalArgumentException(

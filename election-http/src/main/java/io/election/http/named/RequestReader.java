@@ -129,16 +129,11 @@ public final class RequestReader {
       case "WITHDRAW" -> new Operation.Withdraw(positive(fields, "wish"));
       case "REASSERT" -> new Operation.Reassert(hold(fields));
       case "RELEASE" ->
-          new Operation.Release(released(fields.text("name")), fields.wholeInQuotes("token"));
+          new Operation.Release(name(fields.text("name")), fields.wholeInQuotes("token"));
       default ->
           throw new UnreadableMessageException(
               "an operation must be WISH, WITHDRAW, REASSERT or RELEASE");
     };
-  }
-
-  /** A client may give back a name with a lone surrogate that a node of version 0.1.0 granted. */
-  private static String released(String written) {
-    return ElectionName.hasLoneSurrogate(written) ? written : name(written);
   }
 
   private static Wish wish(JsonFields fields) {

@@ -37,29 +37,6 @@ final class CommandExecution {
           require(node.isAlive(), node, "does not run; bring it back with 'start %1$d'");
           cluster.kill(node.id());
         }
-        case PAUSE -> {
-          notices.accept(
-              String.format(
-                  Locale.ROOT,
-                  "'pause' is deprecated here: write 'freeze %1$d'; './election pause %1$d' in a shell keeps the node from standing for election",
-                  node.id()));
-          execute(new ForNode(Verb.FREEZE, new Target.Id(node.id())));
-        }
-        case RESUME -> {
-          require(node.isAlive(), node, "does not run; bring it back with 'start %1$d'");
-          if (node.state() == State.FROZEN) {
-            notices.accept(
-                "'resume' is deprecated for a frozen node: write 'thaw " + node.id() + "'");
-            cluster.wake(node.id());
-          } else {
-            require(
-                node.status().filter(NodeStatus::paused).isPresent(),
-                node,
-                "is not frozen or paused");
-            client(node).resume();
-            notices.accept("node " + node.id() + " may stand for election again");
-          }
-        }
         case FREEZE -> {
           require(node.isAlive(), node, "does not run; bring it back with 'start %1$d'");
           require(node.state() != State.FROZEN, node, "is already frozen");

@@ -21,11 +21,7 @@ sealed interface ConsoleCommand {
     FREEZE,
     THAW,
     /** Make it the leader. */
-    TRANSFER,
-    /** The deprecated name of {@link #FREEZE}: in the shell, the word stops a node's candidacy. */
-    PAUSE,
-    /** As in the shell; for a frozen node, the deprecated name of {@link #THAW}. */
-    RESUME
+    TRANSFER
   }
 
   /** Something that concerns all nodes. */
@@ -66,13 +62,12 @@ sealed interface ConsoleCommand {
           "N is a node's id, or the word leader.");
 
   /** Commands that exist in the shell, and not here. */
-  List<String> SHELL_ONLY = List.of("members", "elections", "watch", "run", "doctor", "simulate");
+  List<String> SHELL_ONLY = List.of("pause", "resume", "members", "elections", "watch", "run", "doctor", "simulate");
 
   /** All that is known, for people. */
   static String known() {
     return Stream.concat(
             Arrays.stream(Verb.values())
-                .filter(verb -> verb != Verb.PAUSE && verb != Verb.RESUME)
                 .map(verb -> word(verb) + " N"),
             Arrays.stream(ForAll.values())
                 .filter(command -> command != ForAll.TRANSFER && command != ForAll.START)

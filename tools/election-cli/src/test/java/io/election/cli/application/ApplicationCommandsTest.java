@@ -86,13 +86,10 @@ class ApplicationCommandsTest {
   }
 
   @Test
-  void actionWithATokenIsOneThatAnOlderReplicaRefuses() {
-    replica.answers(
-        ACTIONS,
-        400,
-        "{\"detail\":\"the action must be pause, resume, run, abandon, forget, transfer or release\"}");
+  void refusedActionWithATokenIsNotRepeated() {
+    replica.answers(ACTIONS, 409, "{\"detail\":\"that hold has ended\"}");
 
-    assertThat(run("elections release orders --hold 7").err()).contains("version 1.1");
+    assertThat(run("elections release orders --hold 7").err()).contains("that hold has ended");
     assertThat(run("elections transfer orders web-2 --hold 7").exitCode()).isOne();
 
     assertThat(replica.orders())

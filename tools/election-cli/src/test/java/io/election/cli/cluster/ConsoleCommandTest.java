@@ -20,10 +20,10 @@ class ConsoleCommandTest {
   @Test
   void aVerbTakesANodeOrTheLeader() {
     assertThat(ConsoleCommand.parse("kill 2")).isEqualTo(new ForNode(Verb.KILL, new Target.Id(2)));
-    assertThat(ConsoleCommand.parse("  PAUSE   leader "))
-        .isEqualTo(new ForNode(Verb.PAUSE, new Target.Leader()));
-    assertThat(ConsoleCommand.parse("resume 1"))
-        .isEqualTo(new ForNode(Verb.RESUME, new Target.Id(1)));
+    assertThat(ConsoleCommand.parse("  FREEZE   leader "))
+        .isEqualTo(new ForNode(Verb.FREEZE, new Target.Leader()));
+    assertThat(ConsoleCommand.parse("thaw 1"))
+        .isEqualTo(new ForNode(Verb.THAW, new Target.Id(1)));
     assertThat(ConsoleCommand.parse("start 9"))
         .isEqualTo(new ForNode(Verb.START, new Target.Id(9)));
     assertThat(ConsoleCommand.parse("transfer 3"))
@@ -40,6 +40,8 @@ class ConsoleCommandTest {
         .isEqualTo(new ForNode(Verb.FREEZE, new Target.Id(2)));
     assertThatThrownBy(() -> ConsoleCommand.parse("members list"))
         .hasMessageStartingWith("run './election members list' in another terminal");
+    assertThatThrownBy(() -> ConsoleCommand.parse("pause 2"))
+        .hasMessageContainingAll("run './election pause 2' in another terminal", "freeze N");
   }
 
   @Test

@@ -97,20 +97,17 @@ class ElectionsCommandTest {
     assertThat(leader.orders()).containsExactly("/elections/billing/release {}");
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "409 | \"reason\":\"NOT_THAT_HOLD\",\"detail\":\"the hold has ended\" | the hold has ended",
-        "400 | \"detail\":\"\\\"token\\\" is not known here; this request has no fields\" | version 1.1"
-      })
-  void refusedReleaseOfOneHoldIsNotRepeated(int status, String problem, String words) {
-    leader.answers("/elections/billing/release", status, "{" + problem + "}");
+  @Test
+  void refusedReleaseOfOneHoldIsNotRepeated() {
+    leader.answers(
+        "/elections/billing/release",
+        409,
+        "{\"reason\":\"NOT_THAT_HOLD\",\"detail\":\"the hold has ended\"}");
 
     Ran ran = Ran.election("elections", "release", "billing", "--hold=7", "--url", leader.url());
 
     assertThat(ran.exitCode()).isOne();
-    assertThat(ran.err()).contains(words);
+    assertThat(ran.err()).contains("the hold has ended");
     assertThat(leader.orders()).containsExactly("/elections/billing/release {\"token\":\"7\"}");
   }
 

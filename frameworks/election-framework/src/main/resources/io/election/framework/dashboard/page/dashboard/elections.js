@@ -19,7 +19,7 @@ const FIRST = [{ after: '', offset: 0, before: 0 }];
 /** What is done stays to be read for so long. */
 const OUTCOME_MS = 20_000;
 const COUNT = new Intl.NumberFormat('en');
-/** What says that a node holds none: one of an earlier version, and an application with an election of its own. */
+/** An application with an election of its own holds no names, and answers with one of these. */
 const NOT_OFFERED = [404, 501];
 
 /** The named elections: who leads which. Of all members, only the leader knows. */
@@ -234,9 +234,7 @@ export class Elections {
         this.#say('plain', `Releasing ${label}…`);
         const url = new URL(`elections/${encodeURIComponent(name)}/release`, this.#base(this.#leader.id));
         // The leader refuses if the holder has changed while the dialog was open.
-        await sendJson('POST', url, { token }, TIMEOUT_MS).catch((failure) => {
-          throw failure.status === 400 ? new Error(`${failure.message}; a leader of version 1.1 needs the command election release`) : failure;
-        });
+        await sendJson('POST', url, { token }, TIMEOUT_MS);
         this.#say('good', `${shownName(holder.name)} was told to release ${label}.`);
       }
     } catch (failure) {

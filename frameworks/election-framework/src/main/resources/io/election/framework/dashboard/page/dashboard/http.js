@@ -7,9 +7,6 @@ const SERVER = IS_APPLICATION ? 'replica' : 'node';
 const CHECK_MS = 10_000;
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1])$/;
 const TO_LOGIN_PAGE = 'the application redirects this page, as it does after a session has expired; reload it to log in again';
-/** Behind a balancer, the next request may reach a newer one. */
-const OF_1_1 = `a ${SERVER} of version 1.1 has answered, which checks no holder and lists no keys; nothing was changed, so try again or use the command line`;
-const REFUSALS_OF_1_1 = /forget, transfer or release$|^"token" is not known here/;
 const IN_CLEAR = `this needs a login, which would cross the network in clear; use https, or set election.security.insecure=true on the ${SERVER}s if you trust the network`;
 
 /** The JSON at this address. Throws if there is none in time; a TypeError if the connection fails, as fetch does. */
@@ -71,8 +68,7 @@ export function failed(conclusion, { message, isUnanswered }) {
 /** An error in the node's words. An answer without words may be a proxy's. */
 function refusal({ status }, { detail, title, reason, leaderId }) {
   const facts = { status, reason, leaderId, hasWords: Boolean(detail), isRefusal: status < 500, isUnanswered: status >= 500 && !detail };
-  const words = status === 400 && REFUSALS_OF_1_1.test(detail) ? OF_1_1 : detail;
-  return Object.assign(new Error(words ?? title ?? `the answer had status ${status}`), facts);
+  return Object.assign(new Error(detail ?? title ?? `the answer had status ${status}`), facts);
 }
 
 async function send(method, url, body, timeoutMs) {

@@ -10,8 +10,7 @@ function runsOf(jobs) {
   return `the ${verb(jobs.length, 'run', 'runs')} of ${LIST.format(jobs.length > MOST_NAMED ? [...labels, `${jobs.length - MOST_NAMED} more`] : labels)}`;
 }
 
-/** A replica of version 1.1 does not tell its timeout. */
-const limit = (drainMs) => (drainMs === undefined ? 'the drain timeout' : duration(drainMs).replace('.0\u00a0', '\u00a0'));
+const limit = (drainMs) => duration(drainMs).replace('.0\u00a0', '\u00a0');
 
 /** "web-1 is handing over to web-2". It names the election unless that is the application's own. */
 export function handOverInWords({ name, holder, handOver }, application) {
