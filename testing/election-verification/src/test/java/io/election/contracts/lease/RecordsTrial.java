@@ -8,18 +8,17 @@ import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.internal.ClearedHolder;
-import io.election.contracts.lease.Replicas.Version;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 
-/** Outages, restores and operators' edits of a table that replicas of all versions share. */
+/** Outages, restores and operators' edits of a table that replicas share. */
 public final class RecordsTrial {
   private static final String NAME = "shards/0";
+  private static final String FLOOR = "election-token-floor";
 
-  private final Version version;
   private final SplittableRandom random;
   private final Replicas replicas;
   private final SimulatedTable table;
@@ -45,12 +44,11 @@ public final class RecordsTrial {
   public record Seeds(String scenario) implements Callable<String> {
     @Override
     public String call() {
-      return firstViolation(Scenario.valueOf(scenario), Version.CURRENT, 2_000);
+      return firstViolation(Scenario.valueOf(scenario), 2_000);
     }
   }
 
-  private RecordsTrial(Scenario scenario, Version version, long seed) {
-    this.version = version;
+  private RecordsTrial(Scenario scenario, long seed) {
     this.random = new SplittableRandom(seed);
     boolean allowsAnyDrift = scenario == Scenario.RANDOM_FAULTS || scenario == Scenario.MANY_NAMES;
     double drift = allowsAnyDrift && random.nextBoolean() ? 0.49 : 0.05;
@@ -59,15 +57,11 @@ public final class RecordsTrial {
     this.table = replicas.table;
   }
 
-  /**
-   * Returns the first violation, or an empty text.
-   *
-   * @param version of the replicas on which the scenario's rule depends; the others have any
-   */
-  static String firstViolation(Scenario scenario, Version version, int seeds) {
+  /** Returns the first violation, or an empty text. */
+  static String firstViolation(Scenario scenario, int seeds) {
     for (int seed = 1; seed <= seeds; seed++) {
       try {
-        new RecordsTrial(scenario, version, seed).run(scenario);
+        new RecordsTrial(scenario, seed).run(scenario);
       } catch (AssertionError violation) {
         return "seed " + seed + ": " + violation.getMessage();
       }
@@ -97,22 +91,17 @@ public final class RecordsTrial {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  private Version anyVersion() {
-    return random.nextBoolean() ? version : any(List.of(Version.V0_1_0, Version.V0_2_0));
-  }
-
   /** Starts a replica, and lets it take the free names and see the others. */
-  private LeaseClient join(Version its) {
-    LeaseClient replica = replicas.start(its);
+  private LeaseClient join() {
+    LeaseClient replica = replicas.start();
     replicas.pass(random.nextDouble(0.7, 1));
     return replica;
   }
 
   /** G9. */
   private void edit() {
-    Version ofHolder = anyVersion();
-    LeaseClient holder = join(ofHolder);
-    join(version);
+    LeaseClient holder = join();
+    join();
     int kind = random.nextInt(4);
     // With all columns of the holder cleared, only a known version tells an edit from a release.
     boolean keepsVersion = kind == 1 || random.nextBoolean();
@@ -139,10 +128,10 @@ public final class RecordsTrial {
       }
     }
     if (kind == 0) {
-      replicas.start(version);
-    } else if (kind == 3 && ofHolder == version && random.nextBoolean()) {
+      replicas.start();
+    } else if (kind == 3 && random.nextBoolean()) {
       replicas.pass(0.3);
-      replicas.start(anyVersion());
+      replicas.start();
     }
     holder.network.cutOff(nanos(random.nextDouble(2)));
     replicas.pass(5);
@@ -160,13 +149,13 @@ public final class RecordsTrial {
 
   /** Returns a backup in which the names are missing, held or released. */
   private Map<String, Stored> backupOfTwoReplicas() {
-    LeaseClient first = join(version);
+    LeaseClient first = join();
     Map<String, Stored> held = table.rows();
     replicas.names.forEach(first::leave);
     replicas.pass(0.1);
     Map<String, Stored> backup = any(List.of(Map.of(), held, table.rows()));
     replicas.names.forEach(first::want);
-    join(version);
+    join();
     moveAllNames();
     return backup;
   }
@@ -187,7 +176,7 @@ public final class RecordsTrial {
     replicas.pass(1);
     table.restore(backup);
     replicas.latest.clear();
-    replicas.start(anyVersion());
+    replicas.start();
     replicas.pass(8);
     replicas.requireLeaders();
     require(replicas.latest.get(NAME).token() > highest, "the token stays low");
@@ -195,8 +184,8 @@ public final class RecordsTrial {
 
   /** G11. The holder's pool may need a little longer to connect. */
   private void commonOutage() {
-    LeaseClient holder = join(anyVersion());
-    LeaseClient other = join(version);
+    LeaseClient holder = join();
+    LeaseClient other = join();
     for (int outage = 0; outage < 5; outage++) {
       double length = random.nextDouble(0.8, 5);
       other.network.cutOff(nanos(length));
@@ -209,8 +198,8 @@ public final class RecordsTrial {
 
   /** G11: the head starts of a dead holder come to an end. */
   private void repeatedOutages() {
-    LeaseClient holder = join(anyVersion());
-    LeaseClient other = join(version);
+    LeaseClient holder = join();
+    LeaseClient other = join();
     replicas.kill(holder);
     for (int outage = 0; outage < 20 && other.grant(NAME) == null; outage++) {
       other.network.cutOff(nanos(0.6));
@@ -221,8 +210,8 @@ public final class RecordsTrial {
 
   /** G13. */
   private void laggingReads() {
-    LeaseClient holder = join(version);
-    join(anyVersion());
+    LeaseClient holder = join();
+    join();
     Grant grant = holder.grant(NAME);
     table.lagNanos = () -> nanos(1.6);
     replicas.pass(30);
@@ -235,7 +224,7 @@ public final class RecordsTrial {
       leadAndLeave();
       long floor =
           table.rows().values().stream().mapToLong(row -> row.record().token()).max().orElseThrow();
-      table.put(new LeaseRecord(EarlierRules.FLOOR, null, floor, Duration.ZERO, ""));
+      table.put(new LeaseRecord(FLOOR, null, floor, Duration.ZERO, ""));
       if (random.nextBoolean()) {
         leadAndLeave();
       }
@@ -246,7 +235,7 @@ public final class RecordsTrial {
               (name, row) -> {
                 if (row.record().holder() == null
                     && row.record().token() <= floor
-                    && !name.equals(EarlierRules.FLOOR)) {
+                    && !name.equals(FLOOR)) {
                   table.set(name, null);
                 }
               });
@@ -254,22 +243,24 @@ public final class RecordsTrial {
   }
 
   private void leadAndLeave() {
-    LeaseClient replica = join(version);
+    LeaseClient replica = join();
     replicas.requireLeaders();
     replicas.names.forEach(replica::leave);
     replicas.pass(0.1);
     replicas.kill(replica);
   }
 
-  /** G15 to G17: few writes, an earlier version that waits, and a take-over in the usual time. */
+  /** G15 to G17: few writes, the stored ttl, and a take-over in the usual time. */
   private void manyNames() {
-    LeaseClient holder = join(version);
-    join(Version.V0_1_0);
-    join(version);
+    LeaseClient holder = join();
+    join();
     Grant grant = holder.grant(NAME);
     long before = table.rowVersions;
     replicas.pass(30);
     require(grant.equals(holder.grant(NAME)), "the holder has lost its name");
+    require(
+        table.row(NAME).record().ttl().equals(Replicas.TTL.multipliedBy(25)),
+        "an attached record states another ttl");
     // Five renewals and about one row in each ttl, on a clock of up to twice the speed.
     require(table.rowVersions - before < 30 * 12, "the writes grow with the names");
     replicas.kill(holder);
@@ -279,8 +270,8 @@ public final class RecordsTrial {
 
   /** G17: the holder gives a name up and cannot release it. */
   private void strayName() {
-    LeaseClient holder = join(version);
-    join(version);
+    LeaseClient holder = join();
+    join();
     table.isRefused = record -> record.name().equals(NAME) && record.holder() == null;
     holder.leave(NAME);
     replicas.pass(3);
@@ -289,8 +280,8 @@ public final class RecordsTrial {
 
   /** G16: the holder's reads lag, so it does not see a request for a transfer. */
   private void transferBehindAStandby() {
-    LeaseClient holder = join(version);
-    LeaseClient other = join(version);
+    LeaseClient holder = join();
+    LeaseClient other = join();
     replicas.pass(3);
     replicas.tables.get(holder).lagNanos = () -> nanos(3);
     other.prefer(NAME, "replica-1");
@@ -300,8 +291,8 @@ public final class RecordsTrial {
 
   /** G16: the other replica sees no renewal, so only the condition of its write stops it. */
   private void stalledStandby() {
-    LeaseClient holder = join(version);
-    LeaseClient other = join(anyVersion());
+    LeaseClient holder = join();
+    LeaseClient other = join();
     Grant grant = holder.grant(NAME);
     long stalledAt = replicas.world.nowNanos();
     replicas.tables.get(other).lagNanos = () -> replicas.world.nowNanos() - stalledAt;
@@ -309,11 +300,11 @@ public final class RecordsTrial {
     require(grant.equals(holder.grant(NAME)), "the holder has lost its name");
   }
 
-  /** All versions side by side, while processes and networks fail and some reads lag. */
+  /** Processes and networks fail, and some reads lag. */
   private void randomFaults() {
-    join(version);
-    join(version);
-    join(anyVersion());
+    join();
+    join();
+    join();
     hasStandby = random.nextInt(3) == 0;
     if (hasStandby) {
       table.lagNanos = () -> random.nextBoolean() ? 0 : nanos(3);
@@ -326,7 +317,7 @@ public final class RecordsTrial {
     replicas.pass(ttls);
     table.lagNanos = () -> 0;
     replicas.running.forEach(replica -> replica.network.disturb(0, 1));
-    replicas.start(version);
+    replicas.start();
     replicas.pass(8);
     replicas.requireLeaders();
   }
@@ -346,7 +337,7 @@ public final class RecordsTrial {
     switch (random.nextInt(9)) {
       case 0 -> {
         replicas.kill(replica);
-        replicas.start(anyVersion());
+        replicas.start();
       }
       case 1 -> replica.network.freeze(nanos(random.nextDouble(2)));
       case 2, 3 -> replica.network.cutOff(nanos(random.nextDouble(2)));

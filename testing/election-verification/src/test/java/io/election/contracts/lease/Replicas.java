@@ -15,17 +15,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Replicas of several versions on one table. No name may have two leaders, and tokens must rise.
+ * Replicas on one table. No name may have two leaders, and tokens must rise.
  */
 final class Replicas {
   static final Duration TTL = Duration.ofSeconds(5);
-
-  /** The rules that a replica follows. */
-  enum Version {
-    V0_1_0,
-    V0_2_0,
-    CURRENT
-  }
 
   final World world = new World(World.VIRTUAL, this::check);
   final SimulatedTable table = new SimulatedTable(world);
@@ -48,13 +41,10 @@ final class Replicas {
     this.random = random;
   }
 
-  private record Server(SimulatedTable table, Version version) implements LeaseServer {
+  private record Server(SimulatedTable table) implements LeaseServer {
     @Override
     public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
-      LeaseRecords records = new DistantRecords(table, network);
-      return version == Version.CURRENT
-          ? new RecordBackend(records, clock)
-          : new EarlierRules(records, clock, version == Version.V0_2_0);
+      return new RecordBackend(new DistantRecords(table, network), clock);
     }
 
     @Override
@@ -64,11 +54,11 @@ final class Replicas {
     public void close() {}
   }
 
-  LeaseClient start(Version version) {
-    return start(version, names);
+  LeaseClient start() {
+    return start(names);
   }
 
-  LeaseClient start(Version version, List<String> wanted) {
+  LeaseClient start(List<String> wanted) {
     Owner owner = new Owner("replica-" + started % 3, "", Integer.toString(started));
     started++;
     LeaseNetwork network = new LeaseNetwork(world, random.split(), nanos(0.125));
@@ -76,7 +66,7 @@ final class Replicas {
     SimulatedTable own = new SimulatedTable(table);
     own.savesRequests = started % 3 != 0;
     LeaseClient replica =
-        new LeaseClient(world, network, new Server(own, version), owner, TTL, rate, drift);
+        new LeaseClient(world, network, new Server(own), owner, TTL, rate, drift);
     running.add(replica);
     tables.put(replica, own);
     wanted.forEach(replica::want);
