@@ -4,7 +4,6 @@ import io.election.api.Role;
 import io.election.api.internal.ConnectionFault;
 import io.election.api.internal.HostAddress;
 import io.election.api.json.JsonValue;
-import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -45,8 +44,7 @@ public record Survey(List<NodeReply> replies) {
    * @param access as whom they are asked
    */
   public static Survey of(List<URI> urls, NodeAccess access) throws InterruptedException {
-    ExecutorService threads =
-        Executors.newFixedThreadPool(urls.size(), DaemonThreads.factory("ask"));
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     Set<URI> resolving = ConcurrentHashMap.newKeySet();
     try {
       List<Future<NodeReply>> asked =

@@ -1,6 +1,5 @@
 package io.election.http;
 
-import io.election.api.named.ElectionName;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Attached;

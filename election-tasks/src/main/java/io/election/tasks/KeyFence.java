@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,24 +23,17 @@ final class KeyFence implements Fence {
   static final class Rows {
     private final Map<FenceStore, Fence> raised = new HashMap<>();
 
-    /** A raise blocks, which would pin a virtual thread in a monitor. */
-    private final ReentrantLock raising = new ReentrantLock();
-
-    Fence raise(NameLock lock, GuardedCall call, FenceStore store) throws SQLException {
-      raising.lock();
-      try {
-        // Y3: a second raise would bring a swept token back.
-        Fence row = raised.get(store);
-        if (row == null) {
-          row = write(lock, call, store);
-          raised.put(store, row);
-        }
-        KeyFence fence = new KeyFence(row, lock.name, call);
-        fence.requireLease();
-        return fence;
-      } finally {
-        raising.unlock();
+    synchronized Fence raise(NameLock lock, GuardedCall call, FenceStore store)
+        throws SQLException {
+      // Y3: a second raise would bring a swept token back.
+      Fence row = raised.get(store);
+      if (row == null) {
+        row = write(lock, call, store);
+        raised.put(store, row);
       }
+      KeyFence fence = new KeyFence(row, lock.name, call);
+      fence.requireLease();
+      return fence;
     }
 
     private static Fence write(NameLock lock, GuardedCall call, FenceStore store)

@@ -42,7 +42,7 @@ public final class ElectionName {
     }
     if (hasLoneSurrogate(name)) {
       throw new IllegalArgumentException(
-"the name of an election must not contain a lone surrogate, which UTF-8 cannot encode");
+          "the name of an election must not contain a lone surrogate, which UTF-8 cannot encode");
     }
     if (name.equals(".") || name.equals("..")) {
       throw new IllegalArgumentException(

@@ -42,7 +42,8 @@ public final class ContextLoader {
    * caller in the common pool. The system class loader lacks the classes of a Spring Boot jar.
    */
   public void replaceSystemLoaderOf(Thread thread) {
-    if (loader != null && ClassLoader.getSystemClassLoader().equals(thread.getContextClassLoader())) {
+    if (loader != null
+        && ClassLoader.getSystemClassLoader().equals(thread.getContextClassLoader())) {
       giveTo(thread);
     }
   }

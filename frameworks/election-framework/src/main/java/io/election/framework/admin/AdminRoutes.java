@@ -8,7 +8,6 @@ import io.election.api.json.JsonValue;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +25,6 @@ public final class AdminRoutes {
   private final @Nullable String changeHint;
   private final AtomicLong actions = new AtomicLong();
 
-  // A monitor would pin virtual threads while the server answers.
-  private final ReentrantLock reading = new ReentrantLock();
   private final JobSummaries summaries;
   private final KeyCensus keys;
   private @Nullable Cached cached;
@@ -77,8 +74,7 @@ public final class AdminRoutes {
   }
 
   /** Returns the overview. It may block. */
-  public Answer overview() {
-    reading.lock();
+  public synchronized Answer overview() {
     try {
       long done = actions.get();
       if (cached == null
@@ -97,8 +93,6 @@ public final class AdminRoutes {
       return cached.answer();
     } catch (AdminException failure) {
       return Answer.of(failure);
-    } finally {
-      reading.unlock();
     }
   }
 
@@ -106,15 +100,12 @@ public final class AdminRoutes {
    * Answers {@code overview?history=ID}. It shares the overview's path, so that each existing login
    * rule covers it. It may block.
    */
-  public Answer history(String job) {
-    reading.lock();
+  public synchronized Answer history(String job) {
     try {
       String id = field(JsonValue.object("history", job), "history");
       return Answer.of(OverviewJson.history(id, admin.history(id), stateOf(id)));
     } catch (AdminException failure) {
       return Answer.of(failure);
-    } finally {
-      reading.unlock();
     }
   }
 
@@ -151,8 +142,7 @@ public final class AdminRoutes {
   }
 
   /** Keys may be personal data. As an action, their list has each login rule of a change. */
-  private Answer heldKeys(JsonValue request) {
-    reading.lock();
+  private synchronized Answer heldKeys(JsonValue request) {
     try {
       return Answer.of(
           HeldKeyTexts.json(
@@ -161,8 +151,6 @@ public final class AdminRoutes {
                   : admin.heldKeys(field(request, "name"))));
     } catch (AdminException failure) {
       return Answer.of(failure);
-    } finally {
-      reading.unlock();
     }
   }
 

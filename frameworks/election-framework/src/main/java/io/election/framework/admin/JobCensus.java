@@ -12,7 +12,6 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +40,6 @@ public final class JobCensus {
 
   private final LongSupplier clock;
 
-  // A monitor would pin virtual threads while the server answers.
-  private final ReentrantLock reading = new ReentrantLock();
   private @Nullable Scan costly;
   private volatile int retired;
 
@@ -62,42 +59,38 @@ public final class JobCensus {
    * @param own the ids of this replica's recorded jobs
    * @param isOther selects the further ids of the application
    */
-  Records read(JobStore store, Set<String> own, Predicate<String> isOther) throws LeaseException {
-    reading.lock();
-    try {
-      Scan known = costly;
-      Tally tally = new Tally();
-      Set<String> wanted = new HashSet<>(own);
-      if (known != null
-          && known.store().equals(store)
-          && clock.getAsLong() - known.atNanos() < FRESH_NANOS) {
-        tally.retired = known.retired();
-        tally.omitted = known.omitted();
-        wanted.addAll(known.ids());
-      } else {
-        store.scan(isOther, tally::add);
-        Set<String> ids = new HashSet<>(own);
-        ids.addAll(tally.listed.keySet());
-        costly =
-            tally.retired + tally.omitted < MANY_LEFT_OUT
-                ? null
-                : new Scan(store, ids, tally.retired, tally.omitted, clock.getAsLong());
-      }
-      // A read would create a missing table.
-      if (!wanted.isEmpty()) {
-        for (Map.Entry<String, JobStore.Entry> each : store.read(List.copyOf(wanted)).entrySet()) {
-          if (own.contains(each.getKey())) {
-            tally.listed.put(each.getKey(), each.getValue());
-          } else if (isOther.test(each.getKey())) {
-            tally.add(each.getKey(), each.getValue());
-          }
+  synchronized Records read(JobStore store, Set<String> own, Predicate<String> isOther)
+      throws LeaseException {
+    Scan known = costly;
+    Tally tally = new Tally();
+    Set<String> wanted = new HashSet<>(own);
+    if (known != null
+        && known.store().equals(store)
+        && clock.getAsLong() - known.atNanos() < FRESH_NANOS) {
+      tally.retired = known.retired();
+      tally.omitted = known.omitted();
+      wanted.addAll(known.ids());
+    } else {
+      store.scan(isOther, tally::add);
+      Set<String> ids = new HashSet<>(own);
+      ids.addAll(tally.listed.keySet());
+      costly =
+          tally.retired + tally.omitted < MANY_LEFT_OUT
+              ? null
+              : new Scan(store, ids, tally.retired, tally.omitted, clock.getAsLong());
+    }
+    // A read would create a missing table.
+    if (!wanted.isEmpty()) {
+      for (Map.Entry<String, JobStore.Entry> each : store.read(List.copyOf(wanted)).entrySet()) {
+        if (own.contains(each.getKey())) {
+          tally.listed.put(each.getKey(), each.getValue());
+        } else if (isOther.test(each.getKey())) {
+          tally.add(each.getKey(), each.getValue());
         }
       }
-      retired = tally.retired;
-      return new Records(tally.listed, tally.omitted);
-    } finally {
-      reading.unlock();
     }
+    retired = tally.retired;
+    return new Records(tally.listed, tally.omitted);
   }
 
   private static final class Tally {

@@ -3,7 +3,6 @@ package io.election.contracts.lease;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.Owner;
-import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.RecordBackend;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,9 +13,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/**
- * Replicas on one table. No name may have two leaders, and tokens must rise.
- */
+/** Replicas on one table. No name may have two leaders, and tokens must rise. */
 final class Replicas {
   static final Duration TTL = Duration.ofSeconds(5);
 
@@ -65,8 +62,7 @@ final class Replicas {
     double rate = random.nextBoolean() ? 1 : 1 / (1 - drift);
     SimulatedTable own = new SimulatedTable(table);
     own.savesRequests = started % 3 != 0;
-    LeaseClient replica =
-        new LeaseClient(world, network, new Server(own), owner, TTL, rate, drift);
+    LeaseClient replica = new LeaseClient(world, network, new Server(own), owner, TTL, rate, drift);
     running.add(replica);
     tables.put(replica, own);
     wanted.forEach(replica::want);

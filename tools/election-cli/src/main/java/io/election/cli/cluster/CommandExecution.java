@@ -2,13 +2,11 @@ package io.election.cli.cluster;
 
 import io.election.cli.cluster.ConsoleCommand.ForNode;
 import io.election.cli.cluster.ConsoleCommand.Target;
-import io.election.cli.cluster.ConsoleCommand.Verb;
 import io.election.cli.cluster.NodeView.State;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
-import io.election.client.NodeStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

@@ -62,13 +62,13 @@ sealed interface ConsoleCommand {
           "N is a node's id, or the word leader.");
 
   /** Commands that exist in the shell, and not here. */
-  List<String> SHELL_ONLY = List.of("pause", "resume", "members", "elections", "watch", "run", "doctor", "simulate");
+  List<String> SHELL_ONLY =
+      List.of("pause", "resume", "members", "elections", "watch", "run", "doctor", "simulate");
 
   /** All that is known, for people. */
   static String known() {
     return Stream.concat(
-            Arrays.stream(Verb.values())
-                .map(verb -> word(verb) + " N"),
+            Arrays.stream(Verb.values()).map(verb -> word(verb) + " N"),
             Arrays.stream(ForAll.values())
                 .filter(command -> command != ForAll.TRANSFER && command != ForAll.START)
                 .map(ConsoleCommand::word))

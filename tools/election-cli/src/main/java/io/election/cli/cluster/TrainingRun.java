@@ -62,8 +62,7 @@ final class TrainingRun {
     }
   }
 
-  private Path dump(String name, List<Path> classLists)
-      throws IOException, InterruptedException {
+  private Path dump(String name, List<Path> classLists) throws IOException, InterruptedException {
     Path list = Files.write(directory.resolve(name + ".classes"), merged(classLists));
     Path archive = directory.resolve(name + ".jsa");
     List<String> arguments =

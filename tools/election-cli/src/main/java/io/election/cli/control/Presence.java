@@ -33,11 +33,10 @@ enum Presence {
   LISTENING;
 
   private static final int TIMEOUT_MILLIS = 3_000;
-  private static final int MOST_AT_ONCE = 16;
 
   /** Tries these addresses, each {@code host:port}, at the same time. */
   static Map<String, Presence> at(Collection<String> addresses) {
-    ExecutorService threads = Executors.newFixedThreadPool(MOST_AT_ONCE);
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try {
       Map<String, CompletableFuture<Presence>> tries = new LinkedHashMap<>();
       for (String address : addresses) {

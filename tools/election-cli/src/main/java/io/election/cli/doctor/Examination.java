@@ -86,7 +86,7 @@ record Examination(List<ExaminedNode> nodes, Map<URI, String> silent) {
   private static List<ExaminedNode> askOften(
       Set<URI> urls, NodeAccess access, int times, Duration pause, Map<URI, String> silent)
       throws InterruptedException {
-    ExecutorService threads = Executors.newFixedThreadPool(urls.size());
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try {
       Map<URI, Future<List<Reading>>> asked = new LinkedHashMap<>();
       urls.forEach(

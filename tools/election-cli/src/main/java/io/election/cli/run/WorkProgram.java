@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param started set when it is started
  */
 record WorkProgram(
-    List<String> command,
-    String mark,
-    @Nullable ForkedProgram forked,
-    AtomicBoolean started) {
+    List<String> command, String mark, @Nullable ForkedProgram forked, AtomicBoolean started) {
 
   static WorkProgram of(List<String> command) {
     return new WorkProgram(
-        List.copyOf(command), UUID.randomUUID().toString(), ForkedProgram.find(), new AtomicBoolean());
+        List.copyOf(command),
+        UUID.randomUUID().toString(),
+        ForkedProgram.find(),
+        new AtomicBoolean());
   }
 
   /** The id of its process, if that is known before it starts. */
@@ -88,8 +88,7 @@ record WorkProgram(
       forked.start(command.size(), variables, AccessOptions.SECRETS);
       return forked;
     }
-    ProcessBuilder builder =
-        new ProcessBuilder(command).inheritIO();
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     if (wasInputClosed()) {
       builder.redirectInput(new File("/dev/null"));
     }

@@ -1,6 +1,5 @@
 package io.election.cli.status;
 
-import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException.Problem;
@@ -42,7 +41,7 @@ final class FurtherMembers {
 
   /** Returns their replies, without those of members that need a login, and of other nodes. */
   static List<NodeReply> ask(Survey first, Duration timeout) {
-    ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.factory("ask"));
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try {
       List<CompletableFuture<Optional<NodeReply>>> asked =
           listedIn(first).stream()

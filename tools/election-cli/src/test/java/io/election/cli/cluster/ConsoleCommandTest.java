@@ -22,8 +22,7 @@ class ConsoleCommandTest {
     assertThat(ConsoleCommand.parse("kill 2")).isEqualTo(new ForNode(Verb.KILL, new Target.Id(2)));
     assertThat(ConsoleCommand.parse("  FREEZE   leader "))
         .isEqualTo(new ForNode(Verb.FREEZE, new Target.Leader()));
-    assertThat(ConsoleCommand.parse("thaw 1"))
-        .isEqualTo(new ForNode(Verb.THAW, new Target.Id(1)));
+    assertThat(ConsoleCommand.parse("thaw 1")).isEqualTo(new ForNode(Verb.THAW, new Target.Id(1)));
     assertThat(ConsoleCommand.parse("start 9"))
         .isEqualTo(new ForNode(Verb.START, new Target.Id(9)));
     assertThat(ConsoleCommand.parse("transfer 3"))
