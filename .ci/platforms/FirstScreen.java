@@ -16,14 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Types the commands of the README's first screen, and checks what they do. It is a Java program
- * because a JVM under Wine cannot read a pipe of a Unix shell.
- */
+/** Types the commands of the README's first screen, and checks what they do. */
 public final class FirstScreen {
 
-  private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
-  private static final String ELECTION = WINDOWS ? "cmd /c election.cmd " : "./election ";
+  private static final String ELECTION = "./election ";
   private static final String NODE = "java -jar distribution/node.jar ";
   private static final String POWER_CUT = "whether a vote survives a power cut";
   private static final Pattern LEADS = Pattern.compile("node \\d leads in term (\\d+)");
@@ -56,10 +52,6 @@ public final class FirstScreen {
     awaitLeader(cluster, 5);
     check("the dashboard answers", status(1, "/") == 200);
     check("the build has made a class archive", !cluster.output().contains("class-data"));
-    if (WINDOWS) {
-      cluster.type("freeze 1");
-      await("freeze is refused", () -> cluster.says("Windows has no signal"));
-    }
     long term = 0;
     for (int running = 5; running > 2; running--) {
       awaitLeader(cluster, running);
@@ -114,7 +106,7 @@ public final class FirstScreen {
               start(NODE + id + "3 -Dquarkus.profile=h2"));
       for (Program node : nodes) {
         await("each node knows a leader", () -> node.says("leads in term"));
-        check("only Windows warns, and once", node.count(POWER_CUT) == (WINDOWS ? 1 : 0));
+        check("the node can sync its directory", node.count(POWER_CUT) == 0);
       }
       if (id.equals("-Dnode.id=")) {
         commands();
@@ -139,14 +131,14 @@ public final class FirstScreen {
     doctor.exitCode();
     check("doctor measures the disk", doctor.count("(ok|warn) +disk .*synced") > 0);
     Program run = start(ELECTION + "run --election job -- java -version");
-    check("the exit code of run", run.exitCode() == (WINDOWS ? 1 : 0));
-    check("the output of run", run.count(WINDOWS ? "does not work on Windows" : "Runtime Env") > 0);
+    check("the exit code of run", run.exitCode() == 0);
+    check("the output of run", run.count("Runtime Env") > 0);
   }
 
   private static void dev() throws Exception {
     Path source = Path.of("election-engine/src/main/java/io/election/engine/NodeState.java");
     String original = Files.readString(source);
-    Program maven = start((WINDOWS ? "cmd /c " : "") + "mvn -B quarkus:dev");
+    Program maven = start("mvn -B quarkus:dev");
     await("the node leads", 30, () -> maven.says("elected by a majority"));
     try {
       Files.writeString(source, original.replace("elected by a majority", "elected after an edit"));

@@ -10,10 +10,6 @@ permissions:
 
 jobs:
   verify:
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     runs-on: ubuntu-24.04
     container: maven:3.10-eclipse-temurin-25
     timeout-minutes: 45
@@ -24,17 +20,42 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one builds.
-          java-version: |
-            17
-            25
+          java-version: 25
           cache: maven
       # GitHub sets CI=true, which would select the full tier. That needs root and other programs.
-      - run: env -u CI mvn -B -ntp verify -Pmedium-tests -Djvm="$JAVA_HOME_${{ matrix.java }}_X64/bin/java"
+      - run: env -u CI mvn -B -ntp verify -Pmedium-tests
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v4
         with:
-          name: reports-java-${{ matrix.java }}
+          name: reports-linux
+          path: "**/target/*-reports/"
+
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - run: mvn -B -ntp test
+        env:
+          CI: "false"
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.os }}
           path: "**/target/*-reports/"
 
   lint:

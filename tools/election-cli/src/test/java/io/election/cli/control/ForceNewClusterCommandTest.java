@@ -22,11 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** {@code members force-new-cluster}. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "hangs under Wine, for an unknown reason")
 class ForceNewClusterCommandTest {
 
   private static final String YES = "--yes-i-lose-the-other-members";
