@@ -121,7 +121,6 @@ class RefusalStatusTest {
                 .filter(name -> !name.matches(needed))
                 .collect(joining(",", "spring.autoconfigure.exclude=", "")),
             "spring.main.web-application-type=" + stack,
-            "server.error.include-message=always",
             "spring.web.error.include-message=always",
             "server.address=127.0.0.1",
             "server.port=0");

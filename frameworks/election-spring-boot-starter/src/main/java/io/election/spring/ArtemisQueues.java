@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
@@ -86,7 +87,11 @@ final class ArtemisQueues {
 
   private static Object call(Object session, String name, Object argument) throws Throwable {
     Class<?> type = ClassUtils.forName("jakarta.jms.Session", session.getClass().getClassLoader());
-    Method method = ClassUtils.getMethod(type, name, (Class<?>[]) null);
+    Method method =
+        Stream.of(type.getMethods())
+            .filter(each -> each.getName().equals(name))
+            .findFirst()
+            .orElseThrow();
     return Objects.requireNonNull(
         AopUtils.invokeJoinpointUsingReflection(session, method, new Object[] {argument}));
   }

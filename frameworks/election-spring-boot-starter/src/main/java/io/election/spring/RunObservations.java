@@ -33,9 +33,9 @@ final class RunObservations {
   private RunObservations() {}
 
   /**
-   * Initializes this class, and with it Micrometer's registries, before any job runs. The classes
-   * {@code ObservationRegistry} and {@code NoopObservationRegistry} initialize each other. We begin
-   * with the first and Spring with the second, so two first runs could deadlock.
+   * Initializes this class, and with it Micrometer's registries, before any job runs. On Boot 4.0,
+   * the classes {@code ObservationRegistry} and {@code NoopObservationRegistry} initialize each
+   * other. We begin with the first and Spring with the second, so two first runs could deadlock.
    */
   static void initialize() {}
 

@@ -2,6 +2,7 @@ package io.election.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.observation.ObservationRegistry;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -40,7 +41,7 @@ class RunObservationsTest {
 
       host.newInstance(new Object[] {null});
 
-      assertThat(classes.hasLoaded("io.micrometer.observation.NoopObservationRegistry")).isTrue();
+      assertThat(classes.hasLoaded(ObservationRegistry.NOOP.getClass().getName())).isTrue();
     }
   }
 }
