@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.hibernate.Hibernate;
 import org.jspecify.annotations.Nullable;
 
@@ -53,20 +54,15 @@ final class Arguments {
   }
 
   private static Collection<?> elementsOf(Object value) {
-    if (value instanceof Object[] array) {
-      return Arrays.asList(array);
-    } else if (value instanceof Map<?, ?> map) {
-      return map.values();
-    } else if (value instanceof Collection<?> all) {
-      return all;
-    } else if (value instanceof Optional<?> optional) {
-      return optional.stream().toList();
-    }
-    List<@Nullable Object> content = new ArrayList<>();
-    if (value instanceof Iterable<?> page && isPage(page.getClass())) {
-      page.forEach(content::add);
-    }
-    return content;
+    return switch (value) {
+      case Object[] array -> Arrays.asList(array);
+      case Map<?, ?> map -> map.values();
+      case Collection<?> all -> all;
+      case Optional<?> optional -> optional.stream().toList();
+      case Iterable<?> page when isPage(page.getClass()) ->
+          StreamSupport.stream(page.spliterator(), false).toList();
+      default -> List.of();
+    };
   }
 
   /** Spring Data's pages hold their elements. Another iterable may give them only once. */

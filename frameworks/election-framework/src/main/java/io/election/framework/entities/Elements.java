@@ -37,12 +37,12 @@ record Elements(Values values, CollectionPersister role) {
 
   /** The snapshot of a set is a map. */
   static Collection<? extends @Nullable Object> of(@Nullable Object all) {
-    if (all instanceof Map<?, ?> map) {
-      return map.values();
-    } else if (all instanceof Collection<?> collection) {
-      return collection;
-    }
-    return all != null && all.getClass().isArray() ? Values.elementsOf(all) : List.of();
+    return switch (all) {
+      case null -> List.of();
+      case Map<?, ?> map -> map.values();
+      case Collection<?> collection -> collection;
+      default -> all.getClass().isArray() ? Values.elementsOf(all) : List.of();
+    };
   }
 
   /** Returns whether both would be stored alike. */
@@ -87,21 +87,7 @@ record Elements(Values values, CollectionPersister role) {
     into.clearDirty();
     CollectionEntry entry =
         values.session().getPersistenceContextInternal().getCollectionEntry(into);
-    takeSnapshot(entry, into);
-  }
-
-  private void takeSnapshot(CollectionEntry entry, PersistentCollection<?> collection) {
-    try {
-      entry.postInitialize(collection, values.session());
-    } catch (NoSuchMethodError hibernate64) {
-      try {
-        CollectionEntry.class
-            .getMethod("postInitialize", PersistentCollection.class)
-            .invoke(entry, collection);
-      } catch (ReflectiveOperationException unknown) {
-        throw new LinkageError("Hibernate takes no snapshot of a collection", unknown);
-      }
-    }
+    entry.postInitialize(into, values.session());
   }
 
   /** Returns whether each element has a row of its own, so that two sets of changes add up. */

@@ -113,9 +113,6 @@ final class HeldSession implements SessionEventListener {
         || session.getPersistenceContextInternal().getNumberOfManagedEntities() == 0) {
       return () -> {};
     }
-    if (!HibernateEvents.IS_6_4_OR_LATER) {
-      throw new LinkageError("Hibernate is older than 6.4");
-    }
     HibernateEvents.listenTo(session.getFactory());
     // The application may have a wrapper, and the events name the session itself.
     return of((SessionImplementor) session.getPersistenceContextInternal().getSession())

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
+import org.hibernate.Version;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -21,7 +22,8 @@ import org.hibernate.service.spi.SessionFactoryServiceRegistry;
  */
 public final class HibernateEvents implements Integrator {
 
-  static final boolean IS_6_4_OR_LATER = Entities.has("org.hibernate.annotations.SoftDelete");
+  private static final boolean IS_6_6_OR_LATER =
+      Entities.has("org.hibernate.annotations.ConcreteProxy");
 
   private static final Set<Object> HEARD =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -33,9 +35,7 @@ public final class HibernateEvents implements Integrator {
   public void integrate(
       Metadata metadata, BootstrapContext bootstrap, SessionFactoryImplementor factory) {
     // Hibernate Reactive accepts only its own listeners, and binds no session to a thread.
-    // Before 6.2, a session's listener lacks the default methods on which ours relies.
-    if (!factory.getClass().getName().startsWith("org.hibernate.reactive.")
-        && Entities.has("org.hibernate.annotations.Struct")) {
+    if (!factory.getClass().getName().startsWith("org.hibernate.reactive.")) {
       listenTo(factory);
     }
   }
@@ -46,14 +46,17 @@ public final class HibernateEvents implements Integrator {
 
   /** It may be repeated, for a factory that has not found the service. */
   static void listenTo(SessionFactoryImplementor factory) {
+    if (!IS_6_6_OR_LATER) {
+      throw new IllegalStateException(
+          "Election needs Hibernate ORM 6.6 or later, but the application has "
+              + Version.getVersionString()
+              + "; upgrade Hibernate");
+    }
     EventListenerRegistry events = factory.getEventEngine().getListenerRegistry();
     if (HEARD.add(events)) {
       listenToEntities(events);
-      // An older version only tells which sessions hold entities, so that a call can be refused.
-      if (IS_6_4_OR_LATER) {
-        listenToLoads(events);
-        listenToWrites(events);
-      }
+      listenToLoads(events);
+      listenToWrites(events);
     }
   }
 

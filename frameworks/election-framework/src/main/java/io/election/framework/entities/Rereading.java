@@ -300,27 +300,30 @@ final class Rereading {
         place >= 0
             && !values.same(entry.getPersister().getPropertyTypes()[place], version, row[place]);
     for (Difference difference : differences) {
-      if (difference instanceof Unfit unfit) {
-        throw new IllegalStateException(
-            call
-                + " is refused: "
-                + unfit.name()
-                + " was loaded before the lock and differs from its rows, but cannot be read again, because "
-                + unfit.cause()
-                + "; load it only inside the lock");
-      } else if (difference instanceof Clash clash && !isOwnRow(entry)) {
-        if (!mayClash) {
-          throw overwrites(clash.name());
+      switch (difference) {
+        case Unfit unfit ->
+            throw new IllegalStateException(
+                call
+                    + " is refused: "
+                    + unfit.name()
+                    + " was loaded before the lock and differs from its rows, but cannot be read again, because "
+                    + unfit.cause()
+                    + "; load it only inside the lock");
+        case Clash _ when isOwnRow(entry) -> {}
+        case Clash clash -> {
+          if (!mayClash) {
+            throw overwrites(clash.name());
+          }
+          changes.add(() -> watch(whileHeld(clash, entity, entry)));
         }
-        changes.add(() -> watch(whileHeld(clash, entity, entry)));
-      } else if (difference instanceof Old old) {
-        changes.add(
-            () -> {
-              Runnable giveBack = old.copy().get();
-              if (isOldVersion) {
-                oldValues.add(() -> ifStillAt(entity, entry, version, giveBack));
-              }
-            });
+        case Old old ->
+            changes.add(
+                () -> {
+                  Runnable giveBack = old.copy().get();
+                  if (isOldVersion) {
+                    oldValues.add(() -> ifStillAt(entity, entry, version, giveBack));
+                  }
+                });
       }
     }
   }

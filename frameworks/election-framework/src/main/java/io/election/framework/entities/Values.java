@@ -131,20 +131,18 @@ record Values(SessionImplementor session) {
 
   @SuppressWarnings("JavaUtilDate") // Entities may have one.
   private static @Nullable Object plain(@Nullable Object value) {
-    if (value instanceof BigDecimal number) {
-      return number.stripTrailingZeros();
-    } else if (value instanceof OffsetDateTime time) {
-      return time.toInstant();
-    } else if (value instanceof ZonedDateTime time) {
-      return time.toInstant();
-    } else if (value instanceof Timestamp time) {
-      return time.toInstant();
-    } else if (value instanceof Date time) {
-      return Instant.ofEpochMilli(time.getTime());
-    } else if (value != null && value.getClass().isArray()) {
-      return elementsOf(value).stream().map(Values::plain).toList();
-    }
-    return value;
+    return switch (value) {
+      case null -> null;
+      case BigDecimal number -> number.stripTrailingZeros();
+      case OffsetDateTime time -> time.toInstant();
+      case ZonedDateTime time -> time.toInstant();
+      case Timestamp time -> time.toInstant();
+      case Date time -> Instant.ofEpochMilli(time.getTime());
+      default ->
+          value.getClass().isArray()
+              ? elementsOf(value).stream().map(Values::plain).toList()
+              : value;
+    };
   }
 
   static List<@Nullable Object> elementsOf(Object array) {
