@@ -23,9 +23,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 
-/**
- * Starts small applications, and closes them after each test. They use only what both Boots have.
- */
+/** Starts small applications, and closes them after each test. */
 public final class Contexts implements AfterEachCallback {
 
   /** Limits how long a failure takes. */

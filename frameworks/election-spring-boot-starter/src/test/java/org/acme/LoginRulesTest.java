@@ -26,8 +26,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -104,19 +102,12 @@ class LoginRulesTest {
     /** Whether the remaining paths need a login of any role. */
     volatile boolean restNeedsLogin;
 
-    /** Whether the requests that the rules saw had their handler cached, as on Boot 3. */
-    final Set<Boolean> wasLookedUp = ConcurrentHashMap.newKeySet();
-
     boolean isInOwnChain(HttpServletRequest request) {
-      Object cached =
-          request.getAttribute(
-              "org.springframework.web.servlet.handler.HandlerMappingIntrospector.CachedResult");
-      wasLookedUp.add(String.valueOf(cached).contains(request.getRequestURI()));
       return request.getRequestURI().equals(ownChain);
     }
   }
 
-  /** Has the name of the filter of {@code authorizeRequests}, which Boot 4 lacks. */
+  /** Has the name of the filter that spring-security-access has. */
   static class FilterSecurityInterceptor implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain next)
@@ -283,10 +274,7 @@ class LoginRulesTest {
     assertThat(Contexts.logged(output, KEY + "=false"))
         .singleElement()
         .asString()
-        .contains("authorizeRequests", "authorizeHttpRequests");
-    assertThat(rule.wasLookedUp)
-        .as("Spring MVC warns if a request lacks the others' lookup")
-        .hasSizeLessThan(2);
+        .contains("FilterSecurityInterceptor", "authorizeHttpRequests");
   }
 
   private void assertRuleForReadsCoversChangesWithoutARole(Rule rule) throws Exception {

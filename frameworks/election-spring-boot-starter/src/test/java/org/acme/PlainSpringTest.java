@@ -36,7 +36,7 @@ class PlainSpringTest {
   /** Spring with its own dependencies, the database, and two jars of Boot. */
   private static final Pattern NEEDED =
       Pattern.compile(
-          "(spring-(context|aop|beans|core|expression|jcl)|commons-logging"
+          "(spring-(context|aop|beans|core|expression)|commons-logging"
               + "|micrometer-(observation|commons)|h2"
               + "|spring-boot|spring-boot-autoconfigure)-\\d.*");
 

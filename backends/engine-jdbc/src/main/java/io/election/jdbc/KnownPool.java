@@ -8,7 +8,6 @@ import static io.election.jdbc.Reflection.method;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -67,7 +66,7 @@ record KnownPool(
         }
       }
     }
-    // Older versions of Tomcat's pool unwrap nothing.
+    // The version of Tomcat's pool in early patches of Spring Boot 4.0 unwraps nothing.
     return get(database, "getTargetDataSource").orElse(null) instanceof DataSource target
         ? behind(target)
         : Optional.empty();
@@ -106,23 +105,14 @@ record KnownPool(
     if (!field(pool, "poolState").equals(0)) {
       return null;
     }
-    Method login = hikariLogin(pool);
-    Object[] arguments = Collections.nCopies(login.getParameterCount(), false).toArray();
+    Method login = method(pool, "newConnection", 1);
     return new KnownPool(
-        () -> HeldConnection.of((Connection) login.invoke(pool, arguments)),
+        () -> HeldConnection.of((Connection) login.invoke(pool, false)),
         () -> call(pool, "softEvictConnections"),
         () -> call(source, "getMaximumPoolSize"),
         get(source, "getSchema"),
         get(source, "getConnectionInitSql"),
         true);
-  }
-
-  private static Method hikariLogin(Object pool) throws NoSuchMethodException {
-    try {
-      return method(pool, "newConnection", 1);
-    } catch (NoSuchMethodException olderVersion) {
-      return method(pool, "newConnection", 0);
-    }
   }
 
   private static @Nullable KnownPool agroal(Object source) throws ReflectiveOperationException {

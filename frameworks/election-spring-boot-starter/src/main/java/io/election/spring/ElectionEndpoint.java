@@ -22,14 +22,11 @@ class ElectionEndpoint {
   private final ElectionMonitor monitor;
   private final RuntimeHolder holder;
   private final ScheduledJobs jobs;
-  private final EndpointAccess access;
 
-  ElectionEndpoint(
-      ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs, EndpointAccess access) {
+  ElectionEndpoint(ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
     this.monitor = Candidacy.passive(monitor);
     this.holder = holder;
     this.jobs = jobs;
-    this.access = access;
   }
 
   @ReadOperation
@@ -60,9 +57,6 @@ class ElectionEndpoint {
   /** See {@link ElectionRuntime#transfer}. */
   @WriteOperation
   public void transfer(String to) {
-    if (!access.isEnforcedByActuator() && !access.allowsChanges()) {
-      throw new InvalidEndpointRequestException(EndpointAccess.HINT, EndpointAccess.HINT);
-    }
     try {
       holder
           .application()
@@ -70,8 +64,8 @@ class ElectionEndpoint {
           .orElseThrow(() -> new IllegalArgumentException("the application's own bean decides"))
           .transfer(to);
     } catch (IllegalArgumentException refused) {
-      throw new InvalidEndpointRequestException(
-          refused.getMessage(), refused.getMessage(), refused);
+      String line = String.valueOf(refused.getMessage());
+      throw new InvalidEndpointRequestException(line, line, refused);
     }
   }
 }

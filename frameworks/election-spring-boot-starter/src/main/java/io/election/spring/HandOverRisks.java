@@ -43,7 +43,7 @@ final class HandOverRisks {
             .toList();
     String effect = "the former leader keeps the messages that it has prefetched, because ";
     String remedy = "give the container the broker's own connection factory";
-    // Older containers close only their connection, which such a factory keeps open.
+    // The container of Boot 4.0.0 closes only its connection, which such a factory keeps open.
     if (factories.stream().anyMatch(factory -> isA(factory, "SingleConnectionFactory"))
         && ReflectionUtils.findMethod(container.getClass(), "clearResourcesInScheduledInvokers")
             == null) {

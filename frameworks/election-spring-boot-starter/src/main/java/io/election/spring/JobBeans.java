@@ -100,8 +100,8 @@ final class JobBeans implements DestructionAwareBeanPostProcessor, SmartApplicat
   }
 
   /**
-   * Spring 6 does not cancel the tasks of a destroyed bean that has a proxy. They go on until the
-   * bean is made again, which its scope may do only when the bean is next used.
+   * Spring before 7.0.10 does not cancel the tasks of a destroyed bean that has a proxy. They go on
+   * until the bean is made again, which its scope may do only when the bean is next used.
    */
   @Override
   @SuppressWarnings("ReferenceEquality") // Only the same object counts.

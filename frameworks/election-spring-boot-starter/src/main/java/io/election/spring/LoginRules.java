@@ -75,7 +75,7 @@ record LoginRules(ConfigurableApplicationContext context, AtomicBoolean hasWarne
     String line =
         String.format(
             Locale.ROOT,
-            "Election refuses requests to %s/**, because it cannot ask login rules that come from authorizeRequests or from other filters; write them with authorizeHttpRequests (authorizeExchange on WebFlux), or make sure that they cover these paths and then set %s=false",
+            "Election refuses requests to %s/**, because it cannot ask login rules that come from a FilterSecurityInterceptor or from other filters; write them with authorizeHttpRequests (authorizeExchange on WebFlux), or make sure that they cover these paths and then set %s=false",
             path(),
             KEY);
     if (!hasWarned.getAndSet(true)) {

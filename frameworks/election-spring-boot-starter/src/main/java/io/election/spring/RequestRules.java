@@ -4,7 +4,6 @@ import io.election.spring.LoginRules.Guarded;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -24,7 +23,6 @@ import org.springframework.security.web.FilterChainProxy;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.debug.DebugFilter;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.util.UriUtils;
@@ -36,7 +34,6 @@ import org.springframework.web.util.UriUtils;
 final class RequestRules implements ElectionWebEndpoint.CallerCheck {
 
   private static final String FILTER = "springSecurityFilterChain";
-  private static final String HANDLERS = "mvcHandlerMappingIntrospector";
 
   /** A real request, the endpoint's path within its servlet, and the chain that it has passed. */
   private record Inquiry(
@@ -77,7 +74,7 @@ final class RequestRules implements ElectionWebEndpoint.CallerCheck {
     String endpoint = path.substring(0, start) + rules.path();
     Inquiry inquiry =
         new Inquiry(
-            real, endpoint, chains, chainOf(question(real, real.getMethod(), path), chains));
+            real, endpoint, chains, chainOf(new Question(real, real.getMethod(), path), chains));
     Optional<String> refusal = refusal(inquiry, kind, real.getMethod(), caller());
     if (refusal.isPresent() || kind != Guarded.CHANGE) {
       return refusal;
@@ -89,7 +86,7 @@ final class RequestRules implements ElectionWebEndpoint.CallerCheck {
   private Optional<String> refusal(
       Inquiry inquiry, Guarded kind, String method, Authentication login) {
     for (String below : kind.paths) {
-      Question question = question(inquiry.real(), method, inquiry.endpoint() + below);
+      Question question = new Question(inquiry.real(), method, inquiry.endpoint() + below);
       Optional<SecurityFilterChain> chain = chainOf(question, inquiry.chains());
       Optional<String> refusal =
           chain.flatMap(
@@ -113,7 +110,7 @@ final class RequestRules implements ElectionWebEndpoint.CallerCheck {
             .filter(AuthorizationFilter.class::isInstance)
             .map(AuthorizationFilter.class::cast)
             .toList();
-    // The former authorizeRequests, or the unknown filters of another chain, may decide.
+    // The filter of spring-security-access, or the unknown filters of another chain, may decide.
     if (filters.stream().anyMatch(each -> LibraryObjects.isA(each, "FilterSecurityInterceptor"))
         || (asked.isEmpty() && !filters.isEmpty() && !isPassed)) {
       return Optional.of(rules.doubt());
@@ -134,20 +131,6 @@ final class RequestRules implements ElectionWebEndpoint.CallerCheck {
     }
   }
 
-  /** Spring MVC 6 warns if a rule sees a request whose handler is not cached. */
-  private Question question(HttpServletRequest real, String method, String path) {
-    Question question = new Question(real, method, path);
-    if (rules.context().containsBean(HANDLERS)) {
-      Object handlers = rules.context().getBean(HANDLERS);
-      Method cache =
-          ReflectionUtils.findMethod(handlers.getClass(), "setCache", HttpServletRequest.class);
-      if (cache != null) {
-        ReflectionUtils.invokeMethod(cache, handlers, question);
-      }
-    }
-    return question;
-  }
-
   private static Optional<SecurityFilterChain> chainOf(Question question, FilterChainProxy chains) {
     return chains.getFilterChains().stream().filter(chain -> chain.matches(question)).findFirst();
   }
@@ -166,7 +149,6 @@ final class RequestRules implements ElectionWebEndpoint.CallerCheck {
   private static boolean allow(
       AuthorizationFilter rules, HttpServletRequest request, Authentication caller) {
     try {
-      // Only this method exists in all supported versions.
       rules.getAuthorizationManager().verify(() -> caller, request);
       return true;
     } catch (AccessDeniedException denied) {

@@ -118,26 +118,21 @@ record TransactionAdvice(ListableBeanFactory beans, Class<?> type, Method method
             .orElse(true);
   }
 
-  /** No public method tells the manager. Spring 6.2 has added the class to the question. */
+  /** No public method tells the manager. */
   private Optional<TransactionManager> manager(
       TransactionAspectSupport advice, TransactionAttribute attribute) {
-    String name = "determineTransactionManager";
-    Class<?> owner = TransactionAspectSupport.class;
-    Method current =
-        ReflectionUtils.findMethod(owner, name, TransactionAttribute.class, Class.class);
     Method choice =
-        current != null
-            ? current
-            : ReflectionUtils.findMethod(owner, name, TransactionAttribute.class);
+        ReflectionUtils.findMethod(
+            TransactionAspectSupport.class,
+            "determineTransactionManager",
+            TransactionAttribute.class,
+            Class.class);
     if (choice == null || !choice.trySetAccessible()) {
       return Optional.empty();
     }
     try {
       return Optional.ofNullable(
-          (TransactionManager)
-              (current != null
-                  ? ReflectionUtils.invokeMethod(choice, advice, attribute, type)
-                  : ReflectionUtils.invokeMethod(choice, advice, attribute)));
+          (TransactionManager) ReflectionUtils.invokeMethod(choice, advice, attribute, type));
     } catch (BeansException missing) {
       // Spring refuses each call before its body.
       return Optional.empty();

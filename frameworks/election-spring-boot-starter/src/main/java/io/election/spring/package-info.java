@@ -1,7 +1,6 @@
 /**
  * Brings the beans {@code Election}, {@code Elections} and {@code ElectionMonitor} and
- * {@code @LeaderOnly} to Spring Boot 3.2 and later. Only the name {@code ElectionAutoConfiguration}
- * is stable.
+ * {@code @LeaderOnly} to Spring Boot 4. Only the name {@code ElectionAutoConfiguration} is stable.
  */
 @NullMarked
 package io.election.spring;
