@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A WebSocket (RFC 6455) on which a caller sends one short text and blocks for one text in return.
- * The JDK's WebSocket needs an {@code HttpClient}, whose thread cannot be stopped on Java 17. This
- * one has no thread. One thread uses it at a time, and any may close it.
+ * The JDK's WebSocket needs a thread, and three times the processor time for each exchange. One
+ * thread uses it at a time, and any may close it.
  */
 public final class TextSocket implements AutoCloseable {
 
