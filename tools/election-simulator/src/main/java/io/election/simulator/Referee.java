@@ -15,6 +15,7 @@ import io.election.simulator.invariant.Invariant.Subject;
 import io.election.simulator.invariant.Moment;
 import io.election.simulator.invariant.WatchedCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Shows the invariants what goes into a cluster's nodes and what comes out of them. Of an input it
@@ -57,9 +59,10 @@ public final class Referee implements Watcher {
   }
 
   private List<Invariant> about(Subject subject, WatchedCluster watched) {
+    // Unlike an unmodifiable list, this one needs no iterator in forEach.
     return invariants.apply(watched).stream()
         .filter(invariant -> invariant.subject() == subject)
-        .toList();
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   @Override
