@@ -5,6 +5,7 @@ import static io.election.spring.LibraryObjects.field;
 import static io.election.spring.LibraryObjects.isA;
 import static io.election.spring.LibraryObjects.property;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.framework.calls.MessageRules;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +25,8 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -239,7 +244,24 @@ record ListenerContainer(SmartLifecycle lifecycle) {
         expectField(lifecycle, List.of("started"), "an early stop waits for the drain timeout");
         expectField(lifecycle, List.of("stopNow"), "a stop logs each prefetched message");
       }
+      if (Boolean.FALSE.equals(field(lifecycle, "taskSchedulerSet"))) {
+        set("taskScheduler", lastingScheduler());
+      }
     }
+  }
+
+  /**
+   * The direct container of Spring AMQP 4.0 discards its own scheduler when it stops, and then
+   * cannot start again. This one needs no shutdown, because its thread ends when it has no task.
+   */
+  private static TaskScheduler lastingScheduler() {
+    var timer =
+        new ScheduledThreadPoolExecutor(
+            1, task -> DaemonThreads.named("election-consumer-monitor", task));
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setKeepAliveTime(1, TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    return new ConcurrentTaskScheduler(timer);
   }
 
   /** A container does not report a stop that comes before its threads have woken up. */
