@@ -229,6 +229,24 @@ public final class GuardedCall extends DrainHold
 
   // Running
 
+  /**
+   * J5: takes the steps between a claim and its method. Whatever they throw ends the run as a
+   * failure, since its lease would otherwise be renewed for ever. The caller logs or passes it on.
+   *
+   * @param claimed empty if the firing does not run
+   */
+  public static <T extends @Nullable Object, X extends Exception> T start(
+      Optional<GuardedCall> claimed, Work<T, X> steps) throws X {
+    try {
+      return steps.call();
+    } catch (Throwable thrown) {
+      if (claimed.isPresent()) {
+        claimed.get().end(thrown);
+      }
+      throw thrown;
+    }
+  }
+
   /** Runs the work in this call, and {@linkplain #endAfter ends the call after it}. */
   public <T extends @Nullable Object, X extends Exception> T execute(Work<T, X> work) throws X {
     return endAfter(() -> proceed(work), false);

@@ -14,6 +14,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,9 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -81,6 +86,40 @@ class ObservedRunsTest {
     public Mono<Void> reactive() {
       return Mono.empty();
     }
+  }
+
+  /** The thread of its job has an observation that does not fit this version of Micrometer. */
+  @EnableAsync
+  static class Mismatched {
+    @Bean
+    static SimpleAsyncTaskExecutor mismatched() {
+      Observation observation =
+          proxy(
+              Observation.class,
+              (self, method, arguments) -> {
+                throw new NoSuchMethodError("of the tracer");
+              });
+      Observation.Scope scope =
+          proxy(Observation.Scope.class, (self, method, arguments) -> observation);
+      SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+      executor.setTaskDecorator(
+          task ->
+              () -> {
+                ObservationRegistry.create().setCurrentObservationScope(scope);
+                task.run();
+              });
+      return executor;
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler calls) {
+      return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    }
+
+    @Async("mismatched")
+    @Scheduled(fixedRate = 86_400_000)
+    @LeaderOnly
+    @JobOptions(id = "async")
+    public void async() {}
   }
 
   static class OwnHandler {
@@ -148,6 +187,20 @@ class ObservedRunsTest {
         await(name, () -> meters.get(name).tag("method", method).timer().count() == 1);
       }
     }
+  }
+
+  /** Rule J5. */
+  @Test
+  void errorBetweenTheClaimAndTheMethodFailsTheRun() {
+    ElectionAdmin admin = replica(Mismatched.class).getBean(ElectionAdmin.class);
+    String id = "shop/async";
+
+    await(
+        "the run has failed",
+        () ->
+            admin.histories(Set.of(id)).values().stream()
+                .flatMap(history -> history.events().stream())
+                .anyMatch(run -> run.detail().contains("NoSuchMethodError: of the tracer")));
   }
 
   @ParameterizedTest

@@ -36,6 +36,9 @@ public final class Firing {
   private volatile String description = "";
   private volatile @Nullable ClaimedRun run;
 
+  /** A run that has failed before any framework got it. */
+  private volatile @Nullable GuardedCall failedAtOnce;
+
   Firing(ScheduledJob job, JobRequest request) {
     this.job = job;
     this.request = request;
@@ -119,7 +122,7 @@ public final class Firing {
   }
 
   private @Nullable GuardedCall call() {
-    return answer.getNow(Optional.empty()).orElse(null);
+    return answer.getNow(Optional.empty()).orElse(failedAtOnce);
   }
 
   /** Carries out an event of the job if it concerns this firing. */
@@ -148,8 +151,19 @@ public final class Firing {
   }
 
   private void begin(GuardedCall call) {
-    job.runObserver.accept(call);
-    job.observeRun(call);
+    try {
+      job.runObserver.accept(call);
+      job.observeRun(call);
+    } catch (OutOfMemoryError passing) {
+      // The job carries the event out again.
+      throw passing;
+    } catch (RuntimeException | Error failure) {
+      failedAtOnce = call;
+      call.end(failure);
+      answer.complete(Optional.empty());
+      job.reportFailedStart(failure);
+      return;
+    }
     call.onOver(() -> job.change(machine -> {}));
     if (!answer.complete(Optional.of(call))) {
       call.end();

@@ -550,6 +550,13 @@ public final class ScheduledJob implements AutoCloseable {
     }
   }
 
+  /** J5: logs what has kept a run from its method, if no framework hears of it. */
+  public void reportFailedStart(Throwable failure) {
+    set.platform.log(Level.ERROR, "a run of job " + id + " could not be started", failure);
+    // It stores the outcome.
+    wakeDriver();
+  }
+
   ClaimedRun run(JobEvent.Started started) {
     return new ClaimedRun(id, started, set.platform::nanos, store -> usedFences = store);
   }

@@ -111,6 +111,31 @@ class JobDriverTest {
     assertThat(runs(other, "job", DUE)).isFalse();
   }
 
+  /** Rule J5. */
+  @Test
+  void errorAtTheBeginningOfAClaimedRunIsItsFailure() throws Exception {
+    JobDriver driver = driver(Duration.ofMinutes(1), System::nanoTime);
+    try (ScheduledJob job = SingleFiring.open(driver, "job", event -> {}, "")) {
+      job.timeRuns(
+          lateness -> {
+            throw new NoSuchMethodError("of the meter");
+          },
+          duration -> {});
+
+      assertThat(job.fire(DUE, null).orElseThrow().claim("job").get(30, TimeUnit.SECONDS))
+          .isEmpty();
+      driver.awaitRecorded(job);
+    } finally {
+      driver.close(Duration.ZERO);
+    }
+
+    JobRecord.Result result =
+        ((JobStore.Found) records.read(List.of("job")).get("job")).record().result();
+    assertThat(result.outcome()).isEqualTo(JobRecord.Outcome.FAILED);
+    assertThat(result.error()).startsWith("java.lang.NoSuchMethodError: of the meter");
+    assertThat(runs(other, "job", DUE.plusSeconds(1))).isTrue();
+  }
+
   @Test
   void waitsOutTheRunOfACrashedReplica() {
     JobRecord.Claim claim = new JobRecord.Claim(DUE, null, 1, "gone", 1, DUE);

@@ -206,25 +206,30 @@ final class MethodGuard {
    */
   private void expectFurtherCalls(
       InvocationContext first, ServerJob job, Optional<GuardedCall> claimed, boolean isTimeout) {
+    GuardedCall.start(
+        claimed,
+        () -> first.getContextData().put(FURTHER_CALL, furtherCalls(job, claimed, isTimeout)));
+  }
+
+  private FurtherCall furtherCalls(
+      ServerJob job, Optional<GuardedCall> claimed, boolean isTimeout) {
     RepeatedFiring firing = new RepeatedFiring();
     GuardedCall run = firing.first(claimed).orElse(null);
-    FurtherCall further =
-        context -> {
-          // An interceptor that retries a failure serves no tenants.
-          if (isTimeout && (run == null || run.failure().isEmpty())) {
-            job.timeoutRepeats();
-          }
-          if (!firing.hasRun()) {
-            return null;
-          } else if (run != null && !run.hasEnded()) {
-            // The run lasts until the commit, so the call is a part of it.
-            return run.include(() -> callDirectly(context));
-          }
-          return method instanceof LockGuard
-              ? callDirectly(context)
-              : run(job.further(firing, method), context::proceed);
-        };
-    first.getContextData().put(FURTHER_CALL, further);
+    return context -> {
+      // An interceptor that retries a failure serves no tenants.
+      if (isTimeout && (run == null || run.failure().isEmpty())) {
+        job.timeoutRepeats();
+      }
+      if (!firing.hasRun()) {
+        return null;
+      } else if (run != null && !run.hasEnded()) {
+        // The run lasts until the commit, so the call is a part of it.
+        return run.include(() -> callDirectly(context));
+      }
+      return method instanceof LockGuard
+          ? callDirectly(context)
+          : run(job.further(firing, method), context::proceed);
+    };
   }
 
   private @Nullable Object run(Optional<GuardedCall> call, Callable<@Nullable Object> body)

@@ -220,7 +220,7 @@ final class ServerJob implements JobTimer {
                     + method
                     + " is skipped, because another interceptor did not pass the call on");
       }
-    } catch (Exception failure) {
+    } catch (Exception | Error failure) {
       if (!hasWarned) {
         hasWarned = true;
         QueuedLogger.create().log(Level.WARNING, "a catch-up of " + method + " failed", failure);

@@ -225,6 +225,7 @@ final class FiringAdvice implements MethodInterceptor {
         : run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
   }
 
+  @SuppressWarnings("NullAway") // It does not see that the result of a Work may be null.
   private @Nullable Object run(MethodInvocation call, @Nullable Claimer claimer) throws Exception {
     if (claimer == null) {
       return LeaderOnlyAdvisor.proceed(call);
@@ -234,10 +235,14 @@ final class FiringAdvice implements MethodInterceptor {
       return LeaderOnlyAdvisor.proceed(call);
     }
     Optional<GuardedCall> run = claimer.claim(guard);
-    run.ifPresent(RunObservations::name);
-    ((ProxyMethodInvocation) call).setUserAttribute(RUN, run.orElse(null));
-    return run.isPresent()
-        ? guard.call(run.get(), () -> LeaderOnlyAdvisor.proceed(call))
-        : guard.skipped();
+    return GuardedCall.<@Nullable Object, Exception>start(
+        run,
+        () -> {
+          run.ifPresent(RunObservations::name);
+          ((ProxyMethodInvocation) call).setUserAttribute(RUN, run.orElse(null));
+          return run.isPresent()
+              ? guard.call(run.get(), () -> LeaderOnlyAdvisor.proceed(call))
+              : guard.skipped();
+        });
   }
 }

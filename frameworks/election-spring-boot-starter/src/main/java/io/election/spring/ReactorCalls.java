@@ -6,6 +6,7 @@ import io.election.framework.calls.internal.SubscribedCall;
 import io.election.tasks.GuardedCall;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,8 +81,13 @@ final class ReactorCalls {
               if (run == null) {
                 return claimer == null ? Flux.<Object>from(work) : Flux.empty();
               }
-              RunObservations.name(run, context.getOrDefault(RunObservations.REACTOR_KEY, null));
-              return follow(work, work instanceof Mono, guard, run, cancelledCallTime);
+              Object observed = context.getOrDefault(RunObservations.REACTOR_KEY, null);
+              return GuardedCall.start(
+                  Optional.of(run),
+                  () -> {
+                    RunObservations.name(run, observed);
+                    return follow(work, work instanceof Mono, guard, run, cancelledCallTime);
+                  });
             });
     return work instanceof Mono ? Mono.fromDirect(runs) : runs;
   }

@@ -193,6 +193,23 @@ public abstract class JobContract {
     assertThat(calls.get(1).due()).isPresent().isEqualTo(calls.get(0).due());
   }
 
+  /** Rule J5. */
+  @Test
+  public void errorEndsARunAsAFailure() throws Exception {
+    JobWork work = bean(JobWork.class);
+    CompletableFuture<JobRecord> seenByNextRun = new CompletableFuture<>();
+    work.inNextRun(
+        () -> {
+          work.inNextRun(() -> seenByNextRun.complete(record(SECOND)));
+          throw new NoSuchMethodError("of a library");
+        });
+
+    JobRecord.Result result = Objects.requireNonNull(seenByNextRun.get().result());
+
+    assertThat(result.outcome()).isEqualTo(JobRecord.Outcome.FAILED);
+    assertThat(result.error()).contains("NoSuchMethodError: of a library");
+  }
+
   /** Rule J23. */
   @Test
   public void callOfAJobIsRefusedDuringItsRunUnlessTheRunMakesIt() {
@@ -341,8 +358,10 @@ public abstract class JobContract {
         .schedule(
             () -> {
               runs("flaky").add(LeaderCall.current());
-              if (LeaderCall.current().attempt() < 3) {
+              if (LeaderCall.current().attempt() == 1) {
                 throw new IllegalStateException("not yet");
+              } else if (LeaderCall.current().attempt() == 2) {
+                throw new NoSuchMethodError("of a library");
               }
             });
 
