@@ -26,10 +26,13 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
@@ -64,9 +67,13 @@ class TracedRunsTest {
   @Singleton
   static class Spans implements JobInstrumenter {
     final Map<Object, Map<Object, Object>> byJob = new ConcurrentHashMap<>();
+    final Set<String> retriesToBreak = ConcurrentHashMap.newKeySet();
 
     @Override
     public CompletionStage<Void> instrument(JobInstrumentationContext job) {
+      if (job.getSpanName().equals("mismatched") && retriesToBreak.remove("mismatched")) {
+        throw new NoSuchMethodError("of the tracer");
+      }
       Map<Object, Object> attributes = new ConcurrentHashMap<>();
       try (Scope current = span(attributes).makeCurrent()) {
         return job.executeJob()
@@ -99,7 +106,21 @@ class TracedRunsTest {
   static class Jobs {
     final Map<String, Map<String, String>> logged = new ConcurrentHashMap<>();
 
+    final List<Integer> attempts = new CopyOnWriteArrayList<>();
+
     @Inject Vertx vertx;
+    @Inject Spans spans;
+
+    @Scheduled(cron = "0 0 0 29 2 ?", identity = "mismatched")
+    @LeaderOnly
+    @JobOptions(id = "mismatched", retries = 2, retryDelay = "10ms")
+    void mismatched() {
+      attempts.add(LeaderCall.current().attempt());
+      if (attempts.size() == 1) {
+        spans.retriesToBreak.add("mismatched");
+        throw new IllegalStateException("not yet");
+      }
+    }
 
     void fail(String job) {
       logged.put(job, MDC.getCopyOfContextMap());
@@ -147,6 +168,23 @@ class TracedRunsTest {
           .startsWith("java.lang.IllegalStateException: " + job + "; at TracedRunsTest$Jobs.fail(")
           .endsWith("; trace " + TRACE);
     }
+  }
+
+  /** Rule J5. */
+  @Test
+  void errorBeforeTheMethodFailsTheAttempt() {
+    String id = "orders/mismatched";
+    await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> admin.runNow(id));
+
+    await().atMost(PATIENCE).until(() -> jobs.attempts.size() == 2);
+
+    assertThat(jobs.attempts).containsExactly(1, 3);
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(admin.history(id).events())
+                    .anyMatch(run -> run.detail().contains("NoSuchMethodError: of the tracer")));
   }
 
   @Test

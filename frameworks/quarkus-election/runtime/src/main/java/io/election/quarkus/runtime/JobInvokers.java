@@ -6,6 +6,7 @@ import io.election.quarkus.KeyValues;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.GuardedCall.Work;
 import io.election.tasks.RunIdentity;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
@@ -27,13 +28,18 @@ import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -45,9 +51,16 @@ public class JobInvokers {
   /** Identifies the context that the build gives to the schedulers. */
   public static final String CONTEXT = "election-jobs";
 
-  /** Each claim on its way from the skip predicate to the method's invoker. */
-  private final Map<ScheduledExecution, CompletableFuture<Optional<GuardedCall>>> claims =
-      Collections.synchronizedMap(new IdentityHashMap<>());
+  /** The scheduler tells nobody if an observer throws an error on the way to the invoker. */
+  private static final Duration LONGEST_WAY = Duration.ofMinutes(1);
+
+  /** A claim on its way from the skip predicate to the method's invoker. */
+  private record Passed(
+      CompletableFuture<Optional<GuardedCall>> claim, CompletableFuture<Void> arrival) {}
+
+  /** The keys are weak, since an execution may never arrive, or may arrive too late. */
+  private final Map<ScheduledExecution, Passed> claims =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   private final UnrecordedCalls unrecorded = new UnrecordedCalls();
 
@@ -75,19 +88,70 @@ public class JobInvokers {
             });
   }
 
-  /** Returns false if the claim is refused already. */
-  boolean pass(ScheduledExecution execution, CompletableFuture<Optional<GuardedCall>> claim) {
-    boolean mayRun = !claim.isDone() || claim.join().isPresent();
-    if (mayRun) {
-      claims.put(execution, claim);
+  /**
+   * Returns false if the claim is refused already.
+   *
+   * @param report hears if the run fails because it does not arrive (rule J5)
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The timeout is the only failure.
+  boolean pass(
+      ScheduledExecution execution,
+      CompletableFuture<Optional<GuardedCall>> claim,
+      Consumer<Throwable> report) {
+    if (claim.isDone() && claim.join().isEmpty()) {
+      return false;
     }
-    return mayRun;
+    CompletableFuture<Void> arrival = new CompletableFuture<>();
+    claims.put(execution, new Passed(claim, arrival));
+    arrival
+        .orTimeout(LONGEST_WAY.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionallyCompose(late -> claim.thenAccept(call -> giveUp(call, report)));
+    return true;
+  }
+
+  private static void giveUp(Optional<GuardedCall> claimed, Consumer<Throwable> report) {
+    if (claimed.isPresent() && !claimed.get().hasEnded()) {
+      IllegalStateException failure = notArrived();
+      claimed.get().end(failure);
+      report.accept(failure);
+    }
+  }
+
+  private static IllegalStateException notArrived() {
+    return new IllegalStateException(
+        "the scheduler has not called the method within a minute of its claim; mend the observer of its events, or the JobInstrumenter, that throws an Error or blocks");
+  }
+
+  /**
+   * Goes on in the calling thread's context when the claim is answered. A failure on the way ends
+   * the run, and the result fails with it.
+   */
+  static CompletionStage<Void> afterClaim(
+      CompletableFuture<Optional<GuardedCall>> claim,
+      Function<Optional<GuardedCall>, CompletionStage<Void>> next) {
+    Function<Optional<GuardedCall>, CompletionStage<Void>> steps =
+        call -> {
+          try {
+            return GuardedCall.start(call, () -> next.apply(call));
+          } catch (RuntimeException | Error failure) {
+            return CompletableFuture.failedStage(failure);
+          }
+        };
+    if (claim.isDone()) {
+      return steps.apply(claim.join());
+    }
+    Context loop = Vertx.currentContext();
+    // The scheduler's span is current only until this method returns.
+    Executor onLoop = Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run()));
+    return claim.thenComposeAsync(
+        steps, work -> GuardedCall.start(claim.join(), Work.of(() -> onLoop.execute(work))));
   }
 
   /** The scheduler applies {@code concurrentExecution = SKIP} after the predicate. */
   void skipped(@Observes @Priority(0) SkippedExecution event) {
-    CompletionStage<Optional<GuardedCall>> claim = claims.remove(event.getExecution());
-    if (claim != null) {
+    Passed passed = claims.remove(event.getExecution());
+    if (passed != null && passed.arrival().complete(null)) {
+      CompletionStage<Optional<GuardedCall>> claim = passed.claim();
       claim.thenAccept(
           call ->
               call.ifPresent(
@@ -101,17 +165,13 @@ public class JobInvokers {
 
   private CompletionStage<Void> invoke(ScheduledInvoker method, ScheduledExecution execution)
       throws Exception {
-    CompletableFuture<Optional<GuardedCall>> claim = claims.remove(execution);
-    if (claim == null) {
+    Passed passed = claims.remove(execution);
+    if (passed == null) {
       return runPlain(method, execution);
-    } else if (claim.isDone()) {
-      return run(method, execution, claim.join());
+    } else if (!passed.arrival().complete(null)) {
+      throw notArrived();
     }
-    Context loop = Vertx.currentContext();
-    // The scheduler's span is current only until this method returns.
-    return claim.thenComposeAsync(
-        call -> run(method, execution, call),
-        Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run())));
+    return afterClaim(passed.claim(), call -> run(method, execution, call));
   }
 
   private CompletionStage<Void> runPlain(ScheduledInvoker method, ScheduledExecution execution)

@@ -6,16 +6,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 
 /** Gives the scheduler's spans to runs that the scheduler does not begin. */
 final class JobSpans {
 
-  private record Run(String getSpanName, Runnable work)
+  private record Run(String getSpanName, Supplier<CompletionStage<Void>> work)
       implements JobInstrumenter.JobInstrumentationContext {
     @Override
     public CompletionStage<Void> executeJob() {
-      return CompletableFuture.runAsync(work, Runnable::run);
+      return work.get();
     }
   }
 
@@ -29,10 +30,19 @@ final class JobSpans {
         .map(traces -> beans.get());
   }
 
+  /** Begins work in a span that lasts until its result ends, if the scheduler traces. */
+  static void begin(
+      Optional<JobInstrumenter> tracing, String name, Supplier<CompletionStage<Void>> work) {
+    tracing.ifPresentOrElse(spans -> spans.instrument(new Run(name, work)), work::get);
+  }
+
   /** Runs the work on this thread in a span, and throws what it throws. */
   static void run(JobInstrumenter tracing, String name, Runnable work) {
     try {
-      tracing.instrument(new Run(name, work)).toCompletableFuture().join();
+      tracing
+          .instrument(new Run(name, () -> CompletableFuture.runAsync(work, Runnable::run)))
+          .toCompletableFuture()
+          .join();
     } catch (CompletionException wrapped) {
       throw wrapped.getCause() instanceof RuntimeException failure ? failure : wrapped;
     }

@@ -1,35 +1,22 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.Election;
-import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.jobs.JobGuards;
-import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.internal.Firing;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobSpec;
-import io.quarkus.scheduler.DelayedExecution;
-import io.quarkus.scheduler.FailedExecution;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
-import io.quarkus.scheduler.SkippedExecution;
-import io.quarkus.scheduler.SuccessfulExecution;
-import io.quarkus.scheduler.common.runtime.DelayedExecutionInvoker;
-import io.quarkus.scheduler.common.runtime.InstrumentedInvoker;
 import io.quarkus.scheduler.common.runtime.OffloadingInvoker;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
-import io.quarkus.scheduler.common.runtime.SkipPredicateInvoker;
-import io.quarkus.scheduler.common.runtime.StatusEmitterInvoker;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 import io.quarkus.scheduler.spi.JobInstrumenter;
-import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import jakarta.enterprise.event.Event;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,15 +24,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Connects one schedule to its {@link ScheduledJob}. The scheduler has no way to fire a job now, so
- * a firing on demand goes through the scheduler's own invokers: it gets the same delay, kind of
- * thread, span, request context and events as any other.
+ * this class gives a firing on demand the same delay, kind of thread, span, request context and
+ * events as any other. Of the scheduler's internal invokers it uses only the one that chooses the
+ * thread, since no API does that.
  */
 final class LeaderJob implements JobTimer {
 
@@ -53,7 +41,7 @@ final class LeaderJob implements JobTimer {
   record Shared(
       JobGuards guards,
       JobInvokers invokers,
-      Event<Object> events,
+      ExecutionEvents events,
       Vertx vertx,
       ScheduledExecutorService executor,
       Optional<JobInstrumenter> tracing,
@@ -121,21 +109,22 @@ final class LeaderJob implements JobTimer {
     if (!overlaps() && earlier != null && earlier.job().isPresent() && !earlier.hasEnded()) {
       // The record admits the firing, so the earlier run was abandoned, but SKIP still waits for
       // it.
-      invoke(execution, passed -> claim(firing));
+      invoke(execution, claim(firing));
       return false;
     }
     boolean hasNoRecord = job.record().isEmpty();
     CompletableFuture<Optional<GuardedCall>> claim = claim(firing);
     if (hasNoRecord && !claim.isDone()) {
       // A new record may not owe this firing, and the scheduler would log that as an error.
-      invoke(execution, passed -> claim);
+      invoke(execution, claim);
       return false;
     }
     return shared
         .invokers()
         .pass(
             execution,
-            claim.whenComplete((call, failure) -> call.ifPresent(begun -> timersCall = begun)));
+            claim.whenComplete((call, failure) -> call.ifPresent(begun -> timersCall = begun)),
+            job::reportFailedStart);
   }
 
   private CompletableFuture<Optional<GuardedCall>> claim(Firing firing) {
@@ -198,82 +187,50 @@ final class LeaderJob implements JobTimer {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The task reports its failures.
   private void dispatch() {
     try {
       isSchedulerOff = !scheduler.get().isRunning();
       if (!isPaused()) {
-        ScheduledInvoker invoker =
-            new OffloadingInvoker(
-                new JobInvokers.Around(method, this::fireOnDemand), shared.vertx());
+        ScheduledExecution demand =
+            new DueExecution(scheduler.get().getScheduledJob(id), Instant.now(), Instant.now());
         long maxDelay = SchedulerUtils.parseExecutionMaxDelayAsMillis(schedule).orElse(0);
         if (maxDelay > 0) {
-          invoker =
-              new DelayedExecutionInvoker(
-                  invoker, maxDelay, shared.executor(), event(DelayedExecution.class));
+          long delay = ThreadLocalRandom.current().nextLong(maxDelay);
+          shared.events().delayed(demand, delay);
+          shared.executor().schedule(() -> offload(demand), delay, TimeUnit.MILLISECONDS);
+        } else {
+          offload(demand);
         }
-        invoker.invoke(
-            new DueExecution(scheduler.get().getScheduledJob(id), Instant.now(), Instant.now()));
       } else if (!schedule.cron().isEmpty()
           && (wasSchedulerPaused || scheduler.get().isPaused(id))) {
         // An interval stays owed, since the scheduler itself would fire it when it is resumed.
         job.fireOnDemand().ifPresent(Firing::skip);
       }
-    } catch (Exception failure) {
-      report(failure);
+    } catch (RuntimeException | Error failure) {
+      job.reportFailedStart(failure);
+    }
+  }
+
+  private void offload(ScheduledExecution demand) {
+    try {
+      new OffloadingInvoker(new JobInvokers.Around(method, this::fireOnDemand), shared.vertx())
+          .invoke(demand)
+          .whenComplete(this::reportAny);
+    } catch (Exception | Error failure) {
+      job.reportFailedStart(failure);
     }
   }
 
   /** Decides on the job's thread, since leadership may end on the way there. */
   private CompletionStage<Void> fireOnDemand(ScheduledExecution demand) {
-    Firing firing = job.fireOnDemand().orElse(null);
-    if (firing == null) {
-      return CompletableFuture.completedStage(null);
-    }
-    return invoke(
-        new DueExecution(demand.getTrigger(), Instant.now(), firing.due()),
-        execution -> claimOnDemand(firing, execution));
-  }
-
-  /**
-   * Runs the method on this thread with its events and its span, apart from the scheduler's timer.
-   */
-  private CompletionStage<Void> invoke(
-      ScheduledExecution fired,
-      Function<ScheduledExecution, CompletableFuture<Optional<GuardedCall>>> claiming) {
-    ScheduledInvoker invoker =
-        new JobInvokers.Around(
-            method, execution -> runOrSkip(execution, claiming.apply(execution)));
-    if (shared.tracing().isPresent()) {
-      invoker = new InstrumentedInvoker(invoker, shared.tracing().get());
-    }
-    return invokeOrReport(invoker, fired);
-  }
-
-  /** It waits for the claim first, so that a refused firing is skipped and does not fail. */
-  private CompletionStage<Void> runOrSkip(
-      ScheduledExecution fired, CompletableFuture<Optional<GuardedCall>> claim) {
-    ScheduledInvoker invoker =
-        new SkipPredicateInvoker(
-            new StatusEmitterInvoker(
-                method, event(SuccessfulExecution.class), event(FailedExecution.class)),
-            execution -> !shared.invokers().pass(execution, claim),
-            event(SkippedExecution.class));
-    if (claim.isDone()) {
-      return invokeOrReport(invoker, fired);
-    }
-    Context loop = Vertx.currentContext();
-    return claim.thenComposeAsync(
-        call -> invokeOrReport(invoker, fired),
-        Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run())));
-  }
-
-  private CompletionStage<Void> invokeOrReport(ScheduledInvoker invoker, ScheduledExecution fired) {
-    try {
-      return invoker.invoke(fired);
-    } catch (Exception failure) {
-      report(failure);
-      return CompletableFuture.failedStage(failure);
-    }
+    job.fireOnDemand()
+        .ifPresent(
+            firing -> {
+              var fired = new DueExecution(demand.getTrigger(), Instant.now(), firing.due());
+              invoke(fired, claimOnDemand(firing, fired));
+            });
+    return CompletableFuture.completedStage(null);
   }
 
   private CompletableFuture<Optional<GuardedCall>> claimOnDemand(
@@ -283,18 +240,35 @@ final class LeaderJob implements JobTimer {
         return claim(firing);
       }
       firing.skip();
-    } catch (RuntimeException failure) {
+    } catch (RuntimeException | Error failure) {
       firing.drop();
-      report(failure);
+      job.reportFailedStart(failure);
     }
     return CompletableFuture.completedFuture(Optional.empty());
   }
 
-  private <T> Event<T> event(Class<T> type) {
-    return shared.events().select(type);
+  /**
+   * Runs the method with its events and its span, apart from the scheduler's timer. It waits for
+   * the claim first, so that a refused firing is skipped and does not fail.
+   */
+  private void invoke(ScheduledExecution fired, CompletableFuture<Optional<GuardedCall>> claim) {
+    JobInvokers.afterClaim(
+            claim,
+            call -> {
+              if (shared.invokers().pass(fired, claim, job::reportFailedStart)) {
+                JobSpans.begin(shared.tracing(), id, () -> shared.events().around(method, fired));
+              } else {
+                shared.events().skipped(fired);
+              }
+              // The events report the end of the method.
+              return CompletableFuture.completedStage(null);
+            })
+        .whenComplete(this::reportAny);
   }
 
-  private void report(Exception failure) {
-    QueuedLogger.create().log(Level.ERROR, "a run of " + id + " could not be started", failure);
+  private void reportAny(@Nullable Void nothing, @Nullable Throwable failure) {
+    if (failure != null) {
+      job.reportFailedStart(failure);
+    }
   }
 }

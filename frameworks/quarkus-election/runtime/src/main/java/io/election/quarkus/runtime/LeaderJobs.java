@@ -86,7 +86,7 @@ public class LeaderJobs {
         new LeaderJob.Shared(
             guards,
             invokers,
-            events,
+            new ExecutionEvents(events),
             vertx,
             executor,
             JobSpans.instrumenter(config, tracing),
