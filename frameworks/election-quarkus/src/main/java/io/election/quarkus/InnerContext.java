@@ -13,27 +13,31 @@ final class InnerContext {
 
   private final Context shared;
   private final String key;
-  private final Map<String, Object> before = new HashMap<>();
+  private final Map<Object, Object> before = new HashMap<>();
 
   InnerContext(Context shared, String key, Object value) {
     this.shared = shared;
     this.key = key;
-    for (String name : shared.keys()) {
-      Object entry = shared.getOrElse(name, () -> null);
+    for (Object name : ContextEntries.keys(shared)) {
+      Object entry = ContextEntries.get(shared, name);
       if (entry != null && !name.equals(key)) {
         before.put(name, entry);
       }
     }
-    this.context = Context.from(before).put(key, value);
+    this.context = Context.empty();
+    before.forEach((name, entry) -> ContextEntries.put(context, name, entry));
+    ContextEntries.put(context, key, value);
   }
 
   /** Applies the changes of the copy to the shared context. */
   void close() {
-    before.keySet().stream().filter(name -> !context.contains(name)).forEach(shared::delete);
-    for (String name : context.keys()) {
-      Object entry = context.getOrElse(name, () -> null);
+    before.keySet().stream()
+        .filter(name -> ContextEntries.get(context, name) == null)
+        .forEach(name -> ContextEntries.delete(shared, name));
+    for (Object name : ContextEntries.keys(context)) {
+      Object entry = ContextEntries.get(context, name);
       if (entry != null && !name.equals(key) && !entry.equals(before.get(name))) {
-        shared.put(name, entry);
+        ContextEntries.put(shared, name, entry);
       }
     }
   }

@@ -70,7 +70,7 @@ class LeaderOnlyInterceptor {
   private Uni<?> whenSubscribed(
       InvocationContext context, Callable<@Nullable Object> rest, Context shared) throws Exception {
     GuardedMethod method = method(context);
-    GuardedCall run = shared.<Optional<GuardedCall>>getOrElse(RUN, Optional::empty).orElse(null);
+    GuardedCall run = (GuardedCall) ContextEntries.get(shared, RUN);
     SubscribedCall pending = new SubscribedCall(method, run, shared);
     return Uni.createFrom()
         .completionStage(pending.answer())
@@ -88,9 +88,9 @@ class LeaderOnlyInterceptor {
     if (!call.leads()) {
       call.end();
       return work;
-    } else if (!call.holdsName() && !shared.contains(RUN)) {
-      shared.put(RUN, Optional.of(call));
-      call.onEnd(() -> shared.delete(RUN));
+    } else if (!call.holdsName() && ContextEntries.get(shared, RUN) == null) {
+      ContextEntries.put(shared, RUN, call);
+      call.onEnd(() -> ContextEntries.delete(shared, RUN));
     }
     return Uni.createFrom()
         .emitter(
@@ -110,7 +110,7 @@ class LeaderOnlyInterceptor {
       Context shared,
       UniEmitter<? super Object> result)
       throws Exception {
-    InnerContext own = call.holdsName() ? new InnerContext(shared, RUN, Optional.of(call)) : null;
+    InnerContext own = call.holdsName() ? new InnerContext(shared, RUN, call) : null;
     CompletableFuture<?> outcome =
         own == null
             ? work.subscribeAsCompletionStage(shared)

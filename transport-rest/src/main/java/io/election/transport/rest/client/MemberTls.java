@@ -15,14 +15,16 @@ import io.election.transport.rest.security.PeerIdentities;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.CertificateRecorder;
-import io.quarkus.tls.runtime.TrustStoreAndTrustOptions;
 import io.quarkus.tls.runtime.VertxCertificateHolder;
+import io.quarkus.tls.runtime.config.TlsBucketConfig;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.TrustOptions;
 import jakarta.inject.Singleton;
 import java.io.ByteArrayInputStream;
 import java.lang.System.Logger.Level;
+import java.lang.reflect.InvocationTargetException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -134,21 +136,28 @@ class MemberTls {
       return Optional.empty();
     }
     try {
-      TrustStoreAndTrustOptions store =
-          CertificateRecorder.getTrustStore(holder.config(), vertx, name);
+      // No API loads the trust alone, and the package of this result depends on the version.
+      Object store =
+          CertificateRecorder.class
+              .getMethod("getTrustStore", TlsBucketConfig.class, Vertx.class, String.class)
+              .invoke(null, holder.config(), vertx, name);
       List<Buffer> lists =
           holder.config().certificateRevocationList().orElse(List.of()).stream()
               .map(path -> Buffer.buffer(TlsConfigUtils.read(path)))
               .toList();
       TlsConfiguration next =
-          new TlsSnapshot(usable(name, nodeId), store.trustStore, store.options, lists);
+          new TlsSnapshot(
+              usable(name, nodeId),
+              (KeyStore) store.getClass().getField("trustStore").get(store),
+              (TrustOptions) store.getClass().getField("options").get(store),
+              lists);
       // It throws for a list that cannot be parsed.
       revocations(next);
       inUse.put(name, next);
       return Optional.of(next);
-    } catch (RuntimeException unusable) {
+    } catch (InvocationTargetException | RuntimeException unusable) {
       return Optional.empty();
-    } catch (LinkageError moved) {
+    } catch (ReflectiveOperationException | LinkageError moved) {
       LibraryMismatch.warn(
           "Quarkus",
           moved.toString(),
