@@ -9,7 +9,7 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
-    <quarkus.version>3.30.6</quarkus.version>
+    <quarkus.version>3.34.1</quarkus.version>
   </properties>
 
   <dependencies>
@@ -18,7 +18,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>io.quarkus</groupId>
+        <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-bom</artifactId>
         <version>${quarkus.version}</version>
         <type>pom</type>
@@ -42,7 +42,7 @@
         <version>3.7.0</version>
       </plugin>
       <plugin>
-        <groupId>io.quarkus</groupId>
+        <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
         <version>${quarkus.version}</version>
         <executions>

@@ -20,6 +20,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.eclipse.microprofile.config.Config;
@@ -325,7 +326,12 @@ class AccessPolicy {
             challenge -> {
               // A mechanism that would lead to a form of its own has no other header of use here.
               if (challenge != null) {
-                Challenges.header(challenge, WWW_AUTHENTICATE)
+                challenge.getHeaders().entrySet().stream()
+                    .filter(
+                        header ->
+                            WWW_AUTHENTICATE.equalsIgnoreCase(String.valueOf(header.getKey())))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
                     .ifPresent(value -> request.response().putHeader(WWW_AUTHENTICATE, value));
               }
               return refused;

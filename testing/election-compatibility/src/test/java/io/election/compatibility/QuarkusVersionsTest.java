@@ -3,11 +3,10 @@ package io.election.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +17,7 @@ class QuarkusVersionsTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.30.1", "3.33.2"})
+  @ValueSource(strings = {"3.33.2", "3.40.2.1"})
   void quarkus(String version) throws IOException, ReflectiveOperationException {
     List<String> modules =
         List.of(
@@ -35,21 +34,49 @@ class QuarkusVersionsTest {
 
     try (URLClassLoader loader = new Hosts(directory).load("quarkus", version, modules)) {
       assertThat(Hosts.problems(loader, modules)).isEmpty();
-      assertThat(challengeHeader(loader)).isEqualTo(Optional.of("basic"));
+      assertReflectedMembers(loader);
     }
   }
 
-  /** The linker cannot see this use of reflection. */
-  private static Object challengeHeader(ClassLoader loader) throws ReflectiveOperationException {
-    Class<?> type = loader.loadClass("io.quarkus.vertx.http.runtime.security.ChallengeData");
-    Object challenge =
-        type.getConstructor(int.class, CharSequence.class, String.class)
-            .newInstance(401, "www-authenticate", "basic");
-    Method header =
+  /** The linker cannot see what we reach by reflection, or recognise by its name. */
+  private static void assertReflectedMembers(ClassLoader loader)
+      throws ReflectiveOperationException {
+    // MemberTls
+    Class<?> trust =
         loader
-            .loadClass("io.election.http.access.Challenges")
-            .getDeclaredMethod("header", type, String.class);
-    header.setAccessible(true);
-    return header.invoke(null, challenge, "WWW-Authenticate");
+            .loadClass("io.quarkus.tls.runtime.CertificateRecorder")
+            .getMethod(
+                "getTrustStore",
+                loader.loadClass("io.quarkus.tls.runtime.config.TlsBucketConfig"),
+                loader.loadClass("io.vertx.core.Vertx"),
+                String.class)
+            .getReturnType();
+    assertThat(trust.getFields()).extracting(Field::getName).contains("trustStore", "options");
+
+    // OtherThreads
+    loader
+        .loadClass("com.arjuna.ats.arjuna.coordinator.BasicAction")
+        .getDeclaredMethod(
+            "setCheckedAction",
+            loader.loadClass("com.arjuna.ats.arjuna.coordinator.CheckedAction"));
+
+    // AgroalIsolation
+    loader
+        .loadClass("io.agroal.api.AgroalDataSource")
+        .getMethod("getConfiguration")
+        .getReturnType()
+        .getMethod("connectionPoolConfiguration")
+        .getReturnType()
+        .getMethod("transactionIntegration")
+        .getReturnType()
+        .getMethod("getTransactionAware");
+
+    // RequestSessions
+    assertThat(
+            loader.getResource("io/quarkus/hibernate/orm/runtime/RequestScopedSessionHolder.class"))
+        .isNotNull();
+
+    // ContextEntries finds its methods when it is initialized.
+    Class.forName("io.election.quarkus.ContextEntries", true, loader);
   }
 }

@@ -35,7 +35,7 @@ class ElectionProcessor {
   static final DotName SCHEDULED = DotName.createSimple("io.quarkus.scheduler.Scheduled");
   static final DotName SCHEDULES = DotName.createSimple("io.quarkus.scheduler.Scheduled$Schedules");
 
-  @BuildStep
+  @BuildStep(onlyIf = SupportedQuarkus.class)
   FeatureBuildItem feature() {
     return new FeatureBuildItem("election");
   }
