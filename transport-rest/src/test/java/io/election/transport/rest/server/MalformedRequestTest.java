@@ -204,7 +204,7 @@ class MalformedRequestTest {
         arguments("{", "the body is not valid JSON: line 1, column 2"),
         arguments(open, "the body is not valid JSON: line 1, column " + (open.length() + 1)),
         arguments(vote + vote, "the body must end after the JSON object"),
-        arguments(vote + " x", "the body is not valid JSON: line 1, column " + (vote.length() + 3)),
+        arguments(vote + " x", "the body is not valid JSON: line 1, column " + (vote.length() + 2)),
         arguments(
             vote.replace(":5", ":NaN"),
             "the body is not valid JSON: line 1, column " + (vote.indexOf(":5") + 5)),
