@@ -103,10 +103,10 @@ final class MembersRule {
 
   private static int idOf(MembersChange change) {
     return switch (change) {
-      case MembersChange.Add(Member member) -> member.id();
-      case MembersChange.Become(int id, _) -> id;
-      case MembersChange.Remove(int id) -> id;
-      case MembersChange.Move(int id, _, _) -> id;
+      case MembersChange.Add add -> add.member().id();
+      case MembersChange.Become become -> become.id();
+      case MembersChange.Remove remove -> remove.id();
+      case MembersChange.Move move -> move.id();
     };
   }
 
