@@ -65,7 +65,7 @@ public final class KeyCounts {
   }
 
   private synchronized int firstUse(String lock, int parts) {
-    int first = used.computeIfAbsent(lock, unused -> parts);
+    int first = used.computeIfAbsent(lock, _ -> parts);
     if (used.size() > MOST_REMEMBERED) {
       used.remove(used.keySet().iterator().next());
     }

@@ -380,7 +380,7 @@ class IndirectSelfCallTest {
 
     public void order(Object place) {
       switch (place) {
-        case Branch(Shop shop) when shop != this -> shop.sell();
+        case Branch(Shop shop) when !equals(shop) -> shop.sell();
         default -> {}
       }
     }
