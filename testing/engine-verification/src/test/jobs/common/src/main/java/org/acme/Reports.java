@@ -40,7 +40,7 @@ public class Reports {
   }
 
   private static void borrow(DataSource pool, long until) {
-    try (Connection unused = pool.getConnection()) {
+    try (Connection _ = pool.getConnection()) {
       MILLISECONDS.sleep(until - System.currentTimeMillis());
     } catch (SQLException | InterruptedException failure) {
       throw new IllegalStateException(failure);
