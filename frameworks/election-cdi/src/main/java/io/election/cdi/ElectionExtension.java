@@ -81,12 +81,14 @@ public class ElectionExtension implements Extension {
 
   void noteBean(@Observes ProcessBean<?> event, BeanManager beans) {
     found.addBean(event.getBean());
-    if (event instanceof ProcessManagedBean<?> managed) {
-      found.addClass(event.getBean(), managed.getAnnotatedBeanClass(), beans);
-    } else if (event instanceof ProcessProducerMethod<?, ?> producer) {
-      found.addProducer(producer.getAnnotatedProducerMethod());
-    } else if (event instanceof ProcessProducerField<?, ?> producer) {
-      found.addProducer(producer.getAnnotatedProducerField());
+    switch (event) {
+      case ProcessManagedBean<?> managed ->
+          found.addClass(event.getBean(), managed.getAnnotatedBeanClass(), beans);
+      case ProcessProducerMethod<?, ?> producer ->
+          found.addProducer(producer.getAnnotatedProducerMethod());
+      case ProcessProducerField<?, ?> producer ->
+          found.addProducer(producer.getAnnotatedProducerField());
+      default -> {}
     }
   }
 

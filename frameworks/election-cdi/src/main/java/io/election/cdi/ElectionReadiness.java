@@ -37,12 +37,10 @@ class ElectionReadiness implements HealthCheck {
         .details()
         .forEach(
             (key, value) -> {
-              if (value instanceof Boolean flag) {
-                response.withData(key, flag);
-              } else if (value instanceof Number number) {
-                response.withData(key, number.longValue());
-              } else {
-                response.withData(key, value.toString());
+              switch (value) {
+                case Boolean flag -> response.withData(key, flag);
+                case Number number -> response.withData(key, number.longValue());
+                default -> response.withData(key, value.toString());
               }
             });
     return response.status(health.isUp()).build();
