@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import jakarta.annotation.Resource;
@@ -67,6 +68,13 @@ public class FenceCases {
     public void requiresNew(Runnable work) {
       work.run();
     }
+
+    @Exclusive("entries")
+    @Fenced
+    @Transactional
+    public void locked(Runnable work) {
+      work.run();
+    }
   }
 
   @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
@@ -94,6 +102,7 @@ public class FenceCases {
         Map.of(
             "REQUIRED", managed::required,
             "REQUIRES_NEW", managed::requiresNew,
+            "LOCKED", managed::locked,
             "EJB", session::fenced);
     Map<String, Consumer<String>> writers =
         Map.of(

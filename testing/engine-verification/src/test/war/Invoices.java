@@ -1,5 +1,6 @@
 package org.acme;
 
+import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import jakarta.annotation.Resource;
@@ -7,7 +8,7 @@ import jakarta.ejb.Schedule;
 import jakarta.ejb.SessionContext;
 import jakarta.ejb.Singleton;
 
-/** A job that can be caught up, and one that the server retries. */
+/** A job that can be caught up, one that the server retries, and one that Election retries. */
 @Singleton
 public class Invoices {
 
@@ -30,6 +31,18 @@ public class Invoices {
       context.setRollbackOnly();
     } else {
       System.out.println("archive is retried");
+    }
+  }
+
+  @Schedule(hour = "*", minute = "*", second = "5/30", persistent = false)
+  @LeaderOnly
+  @JobOptions(retries = 1, retryDelay = "2s")
+  public void remind() {
+    LeaderCall call = LeaderCall.current();
+    if (call.attempt() > 1) {
+      System.out.println("reminders went out in attempt " + call.attempt());
+    } else if (call.job().isPresent()) {
+      context.setRollbackOnly();
     }
   }
 }

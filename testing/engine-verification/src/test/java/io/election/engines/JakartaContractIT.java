@@ -94,11 +94,11 @@ class JakartaContractIT {
   }
 
   @Test
-  void payara7HandsOverWhenAnExceptionEndsARunAtSchedule() throws IOException {
+  void payaraHandsOverWhenAnExceptionEndsARunAtSchedule() throws IOException {
     Path jobs = archives.war(folder.resolve("jobs.war"), "FailingRunAt|Listener.*", Map.of());
     Path second = archives.withServers(folder.resolve("second")).resolve(jobs.getFileName());
-    try (JakartaServer leader = JakartaServer.payara7(jobs, database.url());
-        JakartaServer follower = JakartaServer.payara7(second, database.url())) {
+    try (JakartaServer leader = JakartaServer.payara(jobs, database.url());
+        JakartaServer follower = JakartaServer.payara(second, database.url())) {
       leader.awaitOutput("ready in");
       follower.awaitOutput("ready in");
       assertThat(leader.deploy(jobs)).as(leader::output).isTrue();

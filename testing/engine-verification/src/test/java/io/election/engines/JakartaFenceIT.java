@@ -89,25 +89,15 @@ class JakartaFenceIT {
   }
 
   @Test
-  void payara6() throws IOException, SQLException {
-    onPayara(JakartaServer.payara(folder.resolve("none"), databases.h2.url(), payaraCommands()));
-  }
-
-  @Test
-  void payara7() throws IOException, SQLException {
-    onPayara(JakartaServer.payara7(folder.resolve("none"), databases.h2.url(), payaraCommands()));
-  }
-
-  private String[] payaraCommands() {
-    return Stream.concat(
-            databases.drivers().stream().map(jar -> "add-library " + jar),
-            databases.all().stream().map(Database::payaraPools))
-        .toArray(String[]::new);
-  }
-
-  private void onPayara(JakartaServer server) throws IOException, SQLException {
+  void payara() throws IOException, SQLException {
     prefix = "jdbc/";
-    try (server) {
+    String[] commands =
+        Stream.concat(
+                databases.drivers().stream().map(jar -> "add-library " + jar),
+                databases.all().stream().map(Database::payaraPools))
+            .toArray(String[]::new);
+    try (JakartaServer server =
+        JakartaServer.payara(folder.resolve("none"), databases.h2.url(), commands)) {
       server.awaitOutput("ready in");
       for (Database database : databases.all()) {
         for (String pool : List.of(database.name() + "_local", database.name() + "_xa")) {
@@ -133,21 +123,21 @@ class JakartaFenceIT {
     }
     isFenced(run(server, "defined", DEFINED, ""));
     for (Database database : List.of(databases.postgreSql, databases.mariaDb)) {
-      hasOnlyTimelyRows(database, "local", 24);
-      hasOnlyTimelyRows(database, "xa", 25);
+      hasOnlyTimelyRows(database, "local", 32);
+      hasOnlyTimelyRows(database, "xa", 33);
     }
   }
 
   private void leavesPlainJdbcAlone(String log) {
     softly
         .assertThat(lines(log, "fence (JPA|JDBC EJB)"))
-        .hasSize(16)
+        .hasSize(20)
         .allMatch(line -> line.endsWith(FENCED));
     softly.assertThat(log).contains("second pool: timely returns");
   }
 
   private void isFenced(String log) {
-    softly.assertThat(lines(log, "fence")).hasSize(24).allMatch(line -> line.endsWith(FENCED));
+    softly.assertThat(lines(log, "fence")).hasSize(32).allMatch(line -> line.endsWith(FENCED));
     softly.assertThat(log.lines()).noneMatch(line -> line.contains("is fenced, but"));
   }
 
@@ -172,7 +162,7 @@ class JakartaFenceIT {
   private void alwaysFails(String log) {
     softly
         .assertThat(lines(log, "fence"))
-        .hasSize(24)
+        .hasSize(32)
         .allMatch(line -> line.endsWith("timely throws 0, late throws 0"));
     softly.assertThat(log).contains("takes no part in JTA");
   }

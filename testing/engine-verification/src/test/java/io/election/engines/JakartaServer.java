@@ -44,9 +44,8 @@ final class JakartaServer extends LoggedProcess {
     this.healthPort = healthPort;
   }
 
-  private static List<String> command(String java, List<String> arguments, String... more) {
+  private static List<String> command(List<String> arguments, String... more) {
     List<String> command = LocalHost.java(FLAGS.toArray(String[]::new));
-    command.set(0, java);
     command.addAll(arguments);
     command.addAll(List.of(more));
     return command;
@@ -83,7 +82,6 @@ final class JakartaServer extends LoggedProcess {
     List<Integer> ports = Ports.consecutive(3);
     return new JakartaServer(
         command(
-            LocalHost.jdk("java"),
             List.of(
                 "-Djboss.home.dir=" + home,
                 "-Dorg.jboss.boot.log.file=" + home.resolve("standalone/log/server.log"),
@@ -130,17 +128,6 @@ final class JakartaServer extends LoggedProcess {
     }
   }
 
-  /** Starts Payara Micro 6 on Java 17, with this database under a JNDI name and admin commands. */
-  static JakartaServer payara(Path war, String database, String... commands) throws IOException {
-    String jdk = LoggedProcess.run("../../.ci/java-17").strip();
-    return payara(jdk + "/bin/java", "payara-micro.jar", war, database, commands);
-  }
-
-  /** The same with Payara 7, on the Java of the test. */
-  static JakartaServer payara7(Path war, String database, String... commands) throws IOException {
-    return payara(LocalHost.jdk("java"), "payara-micro-7.jar", war, database, commands);
-  }
-
   /** Returns the commands that make the resource {@code jdbc/NAME}. */
   static String payaraPool(String name, String type, String database, String options) {
     return """
@@ -150,8 +137,8 @@ final class JakartaServer extends LoggedProcess {
         .formatted(type, options, database.replace(":", "\\:"), name);
   }
 
-  private static JakartaServer payara(
-      String java, String jar, Path war, String database, String[] commands) throws IOException {
+  /** Starts Payara Micro with this database under a JNDI name, and runs these admin commands. */
+  static JakartaServer payara(Path war, String database, String... commands) throws IOException {
     Path target = war.getParent();
     Path root = target.resolve("payara");
     Path folder = Files.createDirectories(root.resolve("autodeploy"));
@@ -163,11 +150,10 @@ final class JakartaServer extends LoggedProcess {
     int port = Ports.free();
     return new JakartaServer(
         command(
-            java,
             List.of(
                 "-Delection.jdbc.datasource=jdbc/orders",
                 "-jar",
-                target.resolve(jar).toString(),
+                target.resolve("payara-micro.jar").toString(),
                 "--nocluster",
                 "--disablephonehome",
                 "--port",

@@ -150,7 +150,12 @@ class JakartaServersIT {
 
   private static void catchesUp(JakartaServer server) throws IOException {
     server.deploy();
-    for (String line : List.of("invoices of", "archive rolls back", "archive is retried")) {
+    for (String line :
+        List.of(
+            "invoices of",
+            "archive rolls back",
+            "archive is retried",
+            "reminders went out in attempt 2")) {
       server.awaitLines(line, 1);
     }
     server.undeploy();
