@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import org.h2.engine.Constants;
 import org.h2.jdbcx.JdbcDataSource;
 
 /** The database as a file: how H2 is told to open it, and what its refusals mean. */
@@ -39,11 +40,15 @@ final class DatabaseFile {
    *   <li>MAX_COMPACT_TIME=0: closing does not move the record about.
    *   <li>CACHE_SIZE: KiB; one row needs none.
    *   <li>TRACE_LEVEL_FILE=0: no trace file; errors are thrown, not filed.
+   *   <li>REUSE_SPACE=FALSE, only for H2 2.5: its header points to the part before the newest, so
+   *       after a restart it finds the last save only at the end of the file. That file grows, and
+   *       {@link H2ElectionStore} replaces it in time.
    * </ul>
    */
   private static final String SETTINGS =
       ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;RETENTION_TIME=0;MAX_COMPACT_TIME=0"
-          + ";CACHE_SIZE=64;TRACE_LEVEL_FILE=0";
+          + ";CACHE_SIZE=64;TRACE_LEVEL_FILE=0"
+          + (Constants.VERSION.startsWith("2.5.") ? ";REUSE_SPACE=FALSE" : "");
 
   private final PinnedDirectory directory;
   private final String fileSystem;

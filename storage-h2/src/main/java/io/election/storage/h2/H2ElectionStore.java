@@ -20,9 +20,13 @@ import org.jspecify.annotations.Nullable;
  * and the next call opens the database anew, as H2 gives a database up that it could not write.
  *
  * <p>A database of schema 1 is only read. The first save replaces it as a whole. So does a save
- * that finds the open file deleted or changed by somebody else, if {@link SaveGuard} allows it.
+ * that finds the open file deleted or changed by somebody else, if {@link SaveGuard} allows it, and
+ * one that finds it too large.
  */
 final class H2ElectionStore implements ElectionStore {
+
+  /** Only a file whose space H2 does not use again reaches this size. */
+  private static final long MOST_BYTES = 1 << 20;
 
   private final StoreLocation location;
   private final PinnedDirectory directory;
@@ -100,7 +104,8 @@ final class H2ElectionStore implements ElectionStore {
       guard.check(state, () -> Optional.of(stateIn(database.readUnchanged())));
     }
     guard.expect(state);
-    RecordTable table = isLost || earlierTable().isPresent() ? null : table();
+    boolean isTooLarge = stamp != null && stamp.size() > MOST_BYTES;
+    RecordTable table = isLost || isTooLarge || earlierTable().isPresent() ? null : table();
     long count = (isLost ? savesAtPath() : saves) + 1;
     try {
       RecordRow row = new RecordRow(ElectionRecord.encode(location, state), count);

@@ -15,6 +15,12 @@ public final class SilentFlywayLog implements LogCreator, Log {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // Flyway 11, which Spring Boot 4.0 chooses, has no default.
+  public boolean isDebugEnabled() {
+    return false;
+  }
+
+  @Override
   public void debug(String message) {}
 
   @Override
