@@ -97,7 +97,9 @@ final class JakartaDatabases implements AutoCloseable {
       statement.execute("GRANT ALL ON orders.* TO sa@'127.0.0.1' IDENTIFIED BY 'sa'");
     }
     String source = "org.mariadb.jdbc.MariaDbDataSource";
-    mariaDb = new Database("mariadb", address + "orders", "mariadb.jar", source, source);
+    // The driver asks for TLS by default, which this server lacks.
+    String url = address + "orders?sslMode=disable";
+    mariaDb = new Database("mariadb", url, "mariadb.jar", source, source);
   }
 
   List<Database> all() {

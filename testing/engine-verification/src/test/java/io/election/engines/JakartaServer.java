@@ -134,7 +134,7 @@ final class JakartaServer extends LoggedProcess {
     create-jdbc-connection-pool --idletimeout 0 --datasourceclassname %s %s --property user=sa:password=sa:URL=%s %4$s
     create-jdbc-resource --connectionpoolid %4$s jdbc/%4$s
     """
-        .formatted(type, options, database.replace(":", "\\:"), name);
+        .formatted(type, options, database.replaceAll("[:=]", "\\\\$0"), name);
   }
 
   /** Starts Payara Micro with this database under a JNDI name, and runs these admin commands. */
