@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.election.api.Exclusive;
 import io.election.api.LockKey;
-import io.election.layers.KeyWork;
 import io.election.layers.RefusedKey;
 import io.election.layers.calls.NeighbourTable;
 import io.quarkus.scheduler.Scheduled;
@@ -31,8 +30,7 @@ class KeyRefusalTest {
               classes ->
                   classes
                       .addClasses(RefusedKey.beans(RefusedKey.of(true)).toArray(Class<?>[]::new))
-                      .addClasses(RefusedKey.Mixed.class, RefusedKey.Marked.class)
-                      .addClasses(KeyWork.Entity.class, KeyWork.Payment.class))
+                      .addClasses(RefusedKey.Mixed.class, RefusedKey.Marked.class))
           .overrideConfigKey("quarkus.arc.remove-unused-beans", "none")
           .overrideConfigKey("quarkus.http.test-port", "0")
           .assertException(KeyRefusalTest::check);

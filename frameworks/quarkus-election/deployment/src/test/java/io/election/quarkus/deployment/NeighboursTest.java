@@ -562,11 +562,9 @@ class NeighboursTest {
 
   @Singleton
   static class Stock {
-    /** Quarkus 3.30 cannot build an {@code InterceptionProxy} for a void method. */
     @Exclusive("product")
-    boolean sell(Body body) {
+    void sell(Body body) {
       body.run();
-      return true;
     }
 
     @Exclusive("account-product")
