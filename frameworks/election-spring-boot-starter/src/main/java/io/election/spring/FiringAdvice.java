@@ -225,7 +225,6 @@ final class FiringAdvice implements MethodInterceptor {
         : run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
   }
 
-  @SuppressWarnings("NullAway") // It does not see that the result of a Work may be null.
   private @Nullable Object run(MethodInvocation call, @Nullable Claimer claimer) throws Exception {
     if (claimer == null) {
       return LeaderOnlyAdvisor.proceed(call);
@@ -235,14 +234,15 @@ final class FiringAdvice implements MethodInterceptor {
       return LeaderOnlyAdvisor.proceed(call);
     }
     Optional<GuardedCall> run = claimer.claim(guard);
-    return GuardedCall.<@Nullable Object, Exception>start(
+    GuardedCall.start(
         run,
-        () -> {
-          run.ifPresent(RunObservations::name);
-          ((ProxyMethodInvocation) call).setUserAttribute(RUN, run.orElse(null));
-          return run.isPresent()
-              ? guard.call(run.get(), () -> LeaderOnlyAdvisor.proceed(call))
-              : guard.skipped();
-        });
+        GuardedCall.Work.of(
+            () -> {
+              run.ifPresent(RunObservations::name);
+              ((ProxyMethodInvocation) call).setUserAttribute(RUN, run.orElse(null));
+            }));
+    return run.isPresent()
+        ? guard.call(run.get(), () -> LeaderOnlyAdvisor.proceed(call))
+        : guard.skipped();
   }
 }

@@ -292,20 +292,22 @@ final class GuardedTask implements SchedulingAwareRunnable {
 
   /** J5: this thread makes the guarded call. */
   private void runHere(JobMethod known, Firing firing, RepeatedFiring calls) {
-    Optional<GuardedCall> claimed = firing.awaitClaim(jobs.guard(known).description());
-    GuardedCall.start(
-        claimed,
-        GuardedCall.Work.of(() -> calls.first(claimed).ifPresent(call -> runIn(call, known))));
-  }
-
-  private void runIn(GuardedCall call, JobMethod known) {
-    FiringAdvice.Offer offer = offer(known, guard -> Optional.of(call));
-    try (CallScope current = CallScope.enter(call);
-        CallScope offered = CallScope.enter(offer)) {
-      task.run();
+    GuardedCall call = calls.first(firing.awaitClaim(jobs.guard(known).description())).orElse(null);
+    if (call == null) {
+      return;
     }
-    if (!offer.isTaken()) {
-      call.end();
+
+    try (CallScope current = CallScope.enter(call)) {
+      FiringAdvice.Offer offer = offer(known, guard -> Optional.of(call));
+      try (CallScope offered = CallScope.enter(offer)) {
+        task.run();
+      }
+      if (!offer.isTaken()) {
+        call.end();
+      }
+    } catch (RuntimeException | Error failure) {
+      call.end(failure);
+      throw failure;
     }
   }
 
