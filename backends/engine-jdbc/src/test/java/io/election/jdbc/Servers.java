@@ -68,7 +68,9 @@ final class Servers {
   static String newDatabase(MySql server, String driver) throws SQLException {
     String name = newName();
     String start = "jdbc:" + driver + "://127.0.0.1:" + server.port() + "/";
-    String end = "?user=root&allowPublicKeyRetrieval=true";
+    // MariaDB's driver demands TLS by default, and the servers of the tests have no certificate.
+    String tls = driver.equals("mariadb") ? "&sslMode=disable" : "";
+    String end = "?user=root&allowPublicKeyRetrieval=true" + tls;
     execute(start + end, "CREATE DATABASE " + name + " CHARACTER SET utf8mb4");
     return start + name + end;
   }
