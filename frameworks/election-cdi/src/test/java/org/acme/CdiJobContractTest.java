@@ -150,7 +150,7 @@ class CdiJobContractTest extends JobContract {
                 .map(key -> key.getKey() + "=" + key.getValue())
                 .toArray(String[]::new));
     Work work = application.select(Work.class).get();
-    ScheduledFuture<?> unused =
+    ScheduledFuture<?> _ =
         SCHEDULER.scheduleWithFixedDelay(
             () -> SCHEDULER.execute(work::second), 0, 100, TimeUnit.MILLISECONDS);
   }

@@ -82,7 +82,7 @@ class ServerJobsTest {
         };
     await(
         () -> {
-          Throwable unused =
+          Throwable _ =
               catchThrowable(
                   () ->
                       EjbServer.timeOut(
@@ -113,7 +113,7 @@ class ServerJobsTest {
 
     await(
         () -> {
-          Throwable unused =
+          Throwable _ =
               catchThrowable(
                   () ->
                       EjbServer.timeOut(
