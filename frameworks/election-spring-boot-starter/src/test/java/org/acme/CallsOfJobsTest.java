@@ -332,7 +332,7 @@ class CallsOfJobsTest {
     }
 
     List<String> billed(String job) {
-      return billed.computeIfAbsent(job, unused -> new CopyOnWriteArrayList<>());
+      return billed.computeIfAbsent(job, _ -> new CopyOnWriteArrayList<>());
     }
 
     @Scheduled(cron = "* * * * * *")

@@ -64,7 +64,7 @@ class PostgreSqlSharingTest extends DatabaseTestBase {
           statements.add(sql);
           gate.await();
         });
-    Future<?> unused = start(first);
+    var _ = start(first);
     eventually(() -> statements.size() == 1);
   }
 
@@ -180,7 +180,7 @@ class PostgreSqlSharingTest extends DatabaseTestBase {
           }
         });
     for (int call = 0; call < jobs.concurrency(); call++) {
-      Future<?> unused = start(() -> jobs.read(BILLING));
+      var _ = start(() -> jobs.read(BILLING));
     }
     eventually(
         () ->
