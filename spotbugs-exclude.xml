@@ -41,6 +41,11 @@
     <Class name="io.election.jdbc.Dialect"/>
     <Bug pattern="PREDICTABLE_RANDOM"/>
   </Match>
+  <!-- The delay of a firing only spreads the load. -->
+  <Match>
+    <Class name="io.election.quarkus.runtime.LeaderJob"/>
+    <Bug pattern="PREDICTABLE_RANDOM"/>
+  </Match>
   <!-- A simulation is repeated by its seed. -->
   <Match>
     <Class name="~io\.election\.simulator\..*"/>

@@ -25,7 +25,6 @@ final class ContextEntries {
   private static final Method GET = method("getOrElse", KEY, Supplier.class);
   private static final Method PUT = method("put", KEY, Object.class);
   private static final Method DELETE = method("delete", KEY);
-  private static final Supplier<@Nullable Object> ABSENT = () -> null;
 
   private ContextEntries() {}
 
@@ -34,7 +33,8 @@ final class ContextEntries {
   }
 
   static @Nullable Object get(Context context, Object key) {
-    return call(GET, context, key, ABSENT);
+    Supplier<@Nullable Object> absent = () -> null;
+    return call(GET, context, key, absent);
   }
 
   static void put(Context context, Object key, Object value) {

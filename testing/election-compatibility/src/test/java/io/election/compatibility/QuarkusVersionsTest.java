@@ -54,22 +54,24 @@ class QuarkusVersionsTest {
     assertThat(trust.getFields()).extracting(Field::getName).contains("trustStore", "options");
 
     // OtherThreads
-    loader
-        .loadClass("com.arjuna.ats.arjuna.coordinator.BasicAction")
-        .getDeclaredMethod(
-            "setCheckedAction",
-            loader.loadClass("com.arjuna.ats.arjuna.coordinator.CheckedAction"));
+    var _ =
+        loader
+            .loadClass("com.arjuna.ats.arjuna.coordinator.BasicAction")
+            .getDeclaredMethod(
+                "setCheckedAction",
+                loader.loadClass("com.arjuna.ats.arjuna.coordinator.CheckedAction"));
 
     // AgroalIsolation
-    loader
-        .loadClass("io.agroal.api.AgroalDataSource")
-        .getMethod("getConfiguration")
-        .getReturnType()
-        .getMethod("connectionPoolConfiguration")
-        .getReturnType()
-        .getMethod("transactionIntegration")
-        .getReturnType()
-        .getMethod("getTransactionAware");
+    var _ =
+        loader
+            .loadClass("io.agroal.api.AgroalDataSource")
+            .getMethod("getConfiguration")
+            .getReturnType()
+            .getMethod("connectionPoolConfiguration")
+            .getReturnType()
+            .getMethod("transactionIntegration")
+            .getReturnType()
+            .getMethod("getTransactionAware");
 
     // RequestSessions
     assertThat(

@@ -31,9 +31,9 @@ final class JobSpans {
   }
 
   /** Begins work in a span that lasts until its result ends, if the scheduler traces. */
-  static void begin(
+  static CompletionStage<Void> begin(
       Optional<JobInstrumenter> tracing, String name, Supplier<CompletionStage<Void>> work) {
-    tracing.ifPresentOrElse(spans -> spans.instrument(new Run(name, work)), work::get);
+    return tracing.isPresent() ? tracing.get().instrument(new Run(name, work)) : work.get();
   }
 
   /** Runs the work on this thread in a span, and throws what it throws. */
