@@ -131,7 +131,7 @@ class CdiExclusiveTest extends ExclusiveContract {
   }
 
   @Test
-  void campaignOnDemandIsRefusedWithItsStep() {
+  void campaignOnDemandIsRefused() {
     ExclusiveContract.checkOnDemand(
         deployments.refusal(
             List.of(Work.class, JobBackend.class),

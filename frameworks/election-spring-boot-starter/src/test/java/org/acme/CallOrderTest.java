@@ -377,7 +377,7 @@ class CallOrderTest {
   @Test
   void keyForParallelCallsIsRefused() {
     assertThatThrownBy(() -> start("election.parallel-async-calls=true"))
-        .hasStackTraceContaining("election.parallel-async-calls is gone");
+        .hasStackTraceContaining("unknown key election.parallel-async-calls");
   }
 
   @Test

@@ -231,7 +231,7 @@ class LastingUsesTest {
   }
 
   @Test
-  void campaignOnDemandIsRefusedWithItsStep() {
+  void campaignOnDemandIsRefused() {
     ExclusiveContract.checkOnDemand(
         contexts.refusal(with(OfTheLeader.class), keys("election.campaign=on-demand")));
   }

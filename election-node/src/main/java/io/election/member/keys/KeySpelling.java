@@ -24,8 +24,6 @@ public final class KeySpelling {
 
   private static final Pattern DISGUISE = Pattern.compile("^[\\h\\p{Cf}]*(-D)?");
 
-  private static final String PARALLEL_CALLS = "election.parallel-async-calls";
-
   private static final List<String> KEYS = List.copyOf(KeyTable.DEFAULTS.keySet());
 
   private KeySpelling() {}
@@ -38,11 +36,6 @@ public final class KeySpelling {
    *     read
    */
   static void refuseUnknown(KeySource config, Consumer<String> read) {
-    if (config.isWritten(PARALLEL_CALLS)) {
-      throw new StartRefusedException(
-          "%s is gone, because a void @Async call always waits until the holder of its lock has ended; remove the key, and let no holder await such a call",
-          PARALLEL_CALLS);
-    }
     for (String name : config.names()) {
       if (name.startsWith(PREFIX)) {
         read.accept(name);

@@ -48,7 +48,7 @@ public abstract class ExclusiveContract {
 
   /** Checks the message of a start that failed with {@code election.campaign=on-demand}. */
   public static void checkOnDemand(String message) {
-    assertThat(message).contains("election.campaign", "@Exclusive", "remove this key");
+    assertThat(message).contains("election.campaign", "write auto, always or never");
   }
 
   /** Returns the bean of this type, as the application would inject it. */
