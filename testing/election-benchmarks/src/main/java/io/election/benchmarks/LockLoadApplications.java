@@ -10,7 +10,6 @@ final class LockLoadApplications {
 
   private static final Path SOURCES = Path.of("src");
   private static final Path POMS = Programs.ROOT.resolve("testing/engine-verification/src/test");
-  private static final String BOOT = "3.5.16";
 
   private final Path directory;
   private final OutsideBuild build;
@@ -25,7 +24,6 @@ final class LockLoadApplications {
   Path spring() throws IOException {
     String pom =
         Files.readString(POMS.resolve("boot/pom.xml"))
-            .replace("BOOT_VERSION", BOOT)
             .replace("AOT_PHASE", "none")
             .replace("DEPENDENCIES", "");
     return once(
