@@ -318,16 +318,16 @@ final class EtcdMember {
   /** Sends a request. The member must be ready. */
   CompletableFuture<? extends Message> send(Message request, Deadline deadline) {
     Channel entered = ready.join();
-    if (request instanceof LeaseGrantRequest grant) {
-      return call(entered, LeaseGrpc.getLeaseGrantMethod(), grant, deadline);
-    } else if (request instanceof LeaseKeepAliveRequest keepAlive) {
-      return keepAlive(entered, keepAlive, deadline);
-    } else if (request instanceof LeaseTimeToLiveRequest list) {
-      return call(entered, LeaseGrpc.getLeaseTimeToLiveMethod(), list, deadline);
-    } else if (request instanceof MemberListRequest members) {
-      return call(entered, ClusterGrpc.getMemberListMethod(), members, deadline);
-    }
-    return call(entered, KVGrpc.getTxnMethod(), (TxnRequest) request, deadline);
+    return switch (request) {
+      case LeaseGrantRequest grant ->
+          call(entered, LeaseGrpc.getLeaseGrantMethod(), grant, deadline);
+      case LeaseKeepAliveRequest keepAlive -> keepAlive(entered, keepAlive, deadline);
+      case LeaseTimeToLiveRequest list ->
+          call(entered, LeaseGrpc.getLeaseTimeToLiveMethod(), list, deadline);
+      case MemberListRequest members ->
+          call(entered, ClusterGrpc.getMemberListMethod(), members, deadline);
+      default -> call(entered, KVGrpc.getTxnMethod(), (TxnRequest) request, deadline);
+    };
   }
 
   /**

@@ -173,7 +173,7 @@ final class JdkConnections
     // The JDK's client has one timeout for all its connections.
     return others.call(
         Duration.ZERO,
-        (address, unused) ->
+        (address, _) ->
             address == null
                 ? send(request, request.uri(), consumer)
                 : requireApiServer(

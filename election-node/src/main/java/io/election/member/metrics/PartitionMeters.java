@@ -39,7 +39,7 @@ final class PartitionMeters {
         .tag(GROUP, group.name())
         .register(registry);
     // The registry holds the first argument weakly, and the function strongly.
-    FunctionCounter.builder(MOVED, group, unused -> group.status().moved())
+    FunctionCounter.builder(MOVED, group, _ -> group.status().moved())
         .description("Partitions that have come to this worker")
         .tag(GROUP, group.name())
         .register(registry);

@@ -114,7 +114,7 @@ record KeyReplica(LockReplica lock, Predicate<String> write) implements AutoClos
   /** The lock and the write share one transaction. */
   private static KeyReplica advisory(AgroalDataSource pool) {
     return new KeyReplica(
-        new LockReplica((key, task) -> commitLocked(pool, key, unused -> task.run()), pool::close),
+        new LockReplica((key, task) -> commitLocked(pool, key, _ -> task.run()), pool::close),
         key -> commitLocked(pool, key, connection -> execute(connection, INSERT, key)));
   }
 

@@ -156,7 +156,7 @@ class LeasedPartitionsTest {
                   CompletableFuture<NamedResponse> answer = cluster.ask(request);
                   if (request instanceof NamedRequest.Browse && !answers.isDone()) {
                     open.incrementAndGet();
-                    return answers.thenCompose(unused -> answer);
+                    return answers.thenCompose(_ -> answer);
                   }
                   return answer;
                 },

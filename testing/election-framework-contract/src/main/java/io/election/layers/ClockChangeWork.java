@@ -38,7 +38,7 @@ public abstract class ClockChangeWork {
   }
 
   private List<Instant> runs(String job) {
-    return runs.computeIfAbsent(job, unused -> new CopyOnWriteArrayList<>());
+    return runs.computeIfAbsent(job, _ -> new CopyOnWriteArrayList<>());
   }
 
   /** Adds a job in code, and checks it together with these jobs of {@link #NIGHTLY}. */

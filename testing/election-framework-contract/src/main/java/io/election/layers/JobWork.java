@@ -63,7 +63,7 @@ public abstract class JobWork {
 
   /** Returns the runs of a job that have begun. */
   public List<LeaderCall> runs(String job) {
-    return runs.computeIfAbsent(job, unused -> new CopyOnWriteArrayList<>());
+    return runs.computeIfAbsent(job, _ -> new CopyOnWriteArrayList<>());
   }
 
   /** Gives the next run of {@link #SECOND} something to do. */

@@ -103,7 +103,7 @@ public final class NameKinds {
   /** Makes a name a lock, or returns the obstacle with its remedy. */
   public Optional<String> makeExclusive(String name) {
 
-    Kind kind = kinds.computeIfAbsent(name, unused -> left.contains(name) ? null : Kind.EXCLUSIVE);
+    Kind kind = kinds.computeIfAbsent(name, _ -> left.contains(name) ? null : Kind.EXCLUSIVE);
     if (name.equals(application)) {
       return Optional.of(
           name
@@ -119,7 +119,7 @@ public final class NameKinds {
 
   /** Gives a name a lasting leader unless it is a lock, and returns its kind. */
   public Kind enter(String name) {
-    return kinds.computeIfAbsent(name, unused -> Kind.LASTING);
+    return kinds.computeIfAbsent(name, _ -> Kind.LASTING);
   }
 
   /** Notes that the application has left an election. A lock stays one. */
