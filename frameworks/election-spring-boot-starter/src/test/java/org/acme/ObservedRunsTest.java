@@ -4,6 +4,7 @@ import static org.acme.Contexts.await;
 import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Exclusive;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderScheduler;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** A run has the same job, due time and attempt in its observation, its log and its history. */
@@ -122,6 +125,48 @@ class ObservedRunsTest {
     public void async() {}
   }
 
+  /** Reactor throws such an error on, where it would signal any other. */
+  static class Unlinked {
+    final Map<String, Integer> runs = new ConcurrentHashMap<>();
+
+    int runs(String job) {
+      return runs.getOrDefault(job, 0);
+    }
+
+    private Mono<Void> fail(String job) {
+      runs.merge(job, 1, Integer::sum);
+      throw new NoClassDefFoundError(job);
+    }
+
+    @Scheduled(fixedDelay = 1_000)
+    @LeaderOnly
+    @JobOptions(id = "mono")
+    public Mono<Void> mono() {
+      return Mono.fromRunnable(() -> fail("mono"));
+    }
+
+    @Scheduled(fixedDelay = 1_000)
+    @LeaderOnly
+    @JobOptions(id = "flux")
+    public Flux<Void> flux() {
+      return Flux.just("flux", "never").flatMap(this::fail);
+    }
+
+    @Scheduled(fixedDelay = 1_000)
+    @LeaderOnly
+    @JobOptions(id = "future")
+    public Mono<Void> future() {
+      return Mono.fromFuture(() -> CompletableFuture.runAsync(() -> fail("future")));
+    }
+
+    @Scheduled(fixedDelay = 1_000)
+    @Exclusive("unlinked")
+    @JobOptions(id = "body")
+    public Mono<Void> body() {
+      return fail("body");
+    }
+  }
+
   static class OwnHandler {
     final List<Throwable> heard = new CopyOnWriteArrayList<>();
 
@@ -201,6 +246,24 @@ class ObservedRunsTest {
             admin.histories(Set.of(id)).values().stream()
                 .flatMap(history -> history.events().stream())
                 .anyMatch(run -> run.detail().contains("NoSuchMethodError: of the tracer")));
+  }
+
+  @Test
+  void linkageErrorOfAPublisherFailsTheRunAndTheJobGoesOn() {
+    ApplicationContext replica = replica(Unlinked.class);
+    ElectionAdmin admin = replica.getBean(ElectionAdmin.class);
+
+    for (String id : List.of("shop/mono", "shop/flux", "shop/future", "unlinked/body")) {
+      String job = id.substring(id.indexOf('/') + 1);
+      await(job + " runs again", () -> replica.getBean(Unlinked.class).runs(job) > 1);
+      await(
+          job + " has failed",
+          () ->
+              admin.histories(Set.of(id)).values().stream()
+                  .flatMap(history -> history.events().stream())
+                  .anyMatch(
+                      run -> run.detail().startsWith("java.lang.NoClassDefFoundError: " + job)));
+    }
   }
 
   @ParameterizedTest
