@@ -7,11 +7,13 @@ ip link set lo up
 for number in {1..9}; do ip address add "10.0.0.$number" dev lo; done
 mount -t tmpfs tmpfs /run
 [ -z "${INSTALLED:-}" ] || mount --bind "$INSTALLED" "$LOCAL_REPOSITORY/io/election"
-for directory in /etc /usr/lib /var/lib "$CHECKOUT"; do
+for directory in /etc /usr/bin /usr/lib /var/lib "$CHECKOUT"; do
   mkdir -p "/run/changes$directory" "/run/work$directory"
   mount -t overlay overlay -o "lowerdir=$directory,upperdir=/run/changes$directory,workdir=/run/work$directory" "$directory"
 done
 cd "$CHECKOUT"
+# The units ask for Java at this path.
+[ /usr/bin/java -ef "$(command -v java)" ] || ln -sf "$(realpath "$(command -v java)")" /usr/bin/java
 
 # Other tests keep this machine busy, which no guide means: nodes have more time, and compile and load less. Other
 # programs cannot use the classes of node.jar, and would say so.
