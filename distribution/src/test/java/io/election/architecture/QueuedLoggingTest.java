@@ -25,11 +25,12 @@ class QueuedLoggingTest {
 
   /**
    * The queue itself, the tests' log capture and figures, programs of their own, and {@code
-   * node.jar}, whose streams are queued.
+   * node.jar}, whose streams are queued. {@code ExecutionEvents} writes the scheduler's own line,
+   * with the MDC of the failed job.
    */
   private static final Pattern EXEMPT =
       Pattern.compile(
-          "/api/log/|/fixtures/LogLines\\.java|/layers/AgeContract\\.java|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|src/test)/");
+          "/api/log/|/fixtures/LogLines\\.java|/layers/AgeContract\\.java|/runtime/ExecutionEvents\\.java|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|src/test)/");
 
   @Test
   void noModuleWritesPastTheQueue() throws IOException {

@@ -1,6 +1,7 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.internal.LibraryMismatch;
+import io.election.api.log.QueuedLogger;
 import io.quarkus.scheduler.DelayedExecution;
 import io.quarkus.scheduler.FailedExecution;
 import io.quarkus.scheduler.ScheduledExecution;
@@ -8,6 +9,7 @@ import io.quarkus.scheduler.SkippedExecution;
 import io.quarkus.scheduler.SuccessfulExecution;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import jakarta.enterprise.event.Event;
+import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,7 +83,11 @@ final class ExecutionEvents {
       events.fireAsync(event);
       events.fire(event);
     } catch (RuntimeException | Error failure) {
-      LOG.warnf(failure, "an observer of %s has failed", event.getClass().getSimpleName());
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "an observer of " + event.getClass().getSimpleName() + " has failed",
+              failure);
     }
   }
 }
