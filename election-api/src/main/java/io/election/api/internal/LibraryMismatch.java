@@ -29,7 +29,7 @@ public final class LibraryMismatch {
                   + part
                   + "), so "
                   + loss
-                  + "; update Election, or report the library's version");
+                  + "; update the library or Election, or report the library's version");
     }
   }
 }
