@@ -256,13 +256,16 @@ public final class RecordsTrial {
     join();
     Grant grant = holder.grant(NAME);
     long before = table.rowVersions;
-    replicas.pass(30);
+    replicas.pass(5);
+    Stored attached = table.row(NAME);
+    replicas.pass(25);
+    require(!attached.equals(table.row(NAME)), "a session outlasts the ttl of its records");
     require(grant.equals(holder.grant(NAME)), "the holder has lost its name");
+    // Five renewals and about one row in each ttl, on a clock of up to twice the speed.
+    require(table.rowVersions - before < 30 * 12, "the writes grow with the names");
     require(
         table.row(NAME).record().ttl().equals(Replicas.TTL.multipliedBy(25)),
         "an attached record states another ttl");
-    // Five renewals and about one row in each ttl, on a clock of up to twice the speed.
-    require(table.rowVersions - before < 30 * 12, "the writes grow with the names");
     replicas.kill(holder);
     replicas.pass(1.5);
     replicas.requireLeaders();
