@@ -87,6 +87,16 @@ class StaleJarIT {
     assertThat(launch()).isEmpty();
   }
 
+  @Test
+  void anOlderJavaGetsOneLineAndNoBuild() throws IOException {
+    program("java", "echo 'openjdk full version \"21.0.9+10\"'");
+
+    try (LoggedProcess launcher = start()) {
+      assertThat(launcher.exitCode()).isOne();
+      assertThat(launcher.errors()).hasLineCount(1).contains("is Java 21", "Java 25 or later");
+    }
+  }
+
   /** Adds a file, and a jar that is newer than everything else. */
   private Path buildWith(String name) throws IOException {
     Path file = write(name);
@@ -114,16 +124,19 @@ class StaleJarIT {
 
   /** Returns what the launcher writes to standard error. */
   private String launch() {
+    try (LoggedProcess launcher = start()) {
+      assertThat(launcher.exitCode()).as(launcher.errors()).isZero();
+      return launcher.errors();
+    }
+  }
+
+  private LoggedProcess start() {
     Map<String, String> environment =
         Map.of(
             "JAVA_HOME",
             checkout.toString(),
             "PATH",
             checkout.resolve("bin") + ":" + System.getenv("PATH"));
-    try (LoggedProcess launcher =
-        LoggedProcess.start(checkout, environment, List.of("sh", "election", "--version"))) {
-      assertThat(launcher.exitCode()).as(launcher.errors()).isZero();
-      return launcher.errors();
-    }
+    return LoggedProcess.start(checkout, environment, List.of("sh", "election", "--version"));
   }
 }
