@@ -28,7 +28,13 @@ final class JtaSessions {
       return null;
     }
     manager = found;
-    Transaction transaction = activeIn(found);
+    Transaction transaction;
+    try {
+      transaction = activeIn(found);
+    } catch (IllegalStateException _) {
+      // This load may have no lock. A locked call asks the manager again, and fails then.
+      return null;
+    }
     if (transaction == null) {
       return null;
     }

@@ -42,6 +42,10 @@ final class WholeCollections {
     }
   }
 
+  int runningLoads() {
+    return loads.size();
+  }
+
   void loadBegins() {
     loads.push(new ArrayList<>());
   }
