@@ -296,6 +296,28 @@ abstract class LeaseTableContract extends RecordRulesContract {
   }
 
   @Test
+  void holderWhoseBeatsOverflowALongIsSeen() throws Exception {
+    String name = Servers.newName();
+    String tenant = Servers.newName();
+    Servers.execute(url, "CREATE SCHEMA " + tenant);
+    LeaseTable first = table(url);
+    first.writeAll(
+        inserts(List.of(name, "election-key/a=1", "election-key/a=2", "election-key/a=3")));
+    // The first beat of a key is random, up to this one.
+    Servers.execute(
+        url, "UPDATE election_lease SET beat = " + (1L << 62) + " WHERE name <> '" + name + "'");
+    LeaseTable astray = table(inSchema(tenant), PATIENT);
+    var holders = closedLater(new TableHolders(pool(url), PATIENT, JdbcOptions.defaults()));
+
+    var before = holders.of(List.of(name));
+    assertThat(failure(() -> astray.read(List.of(name)))).contains("waits for a ttl");
+    first.write(held(name, "ada"), "1");
+
+    assertThat(failure(() -> astray.read(List.of(name)))).contains("a live holder of " + name);
+    assertThat(holders.of(List.of(name))).hasSameSizeAs(before).isNotEqualTo(before);
+  }
+
+  @Test
   void deadHolderInAnotherSchemaCostsItsTtl() throws Exception {
     String name = Servers.newName();
     String tenant = Servers.newName();

@@ -215,6 +215,17 @@ class PostgreSqlTableTest extends ServerTableContract {
     eventually(() -> logged().stream().anyMatch(line -> line.contains("use a database in UTF8")));
   }
 
+  @Test
+  void nameThatTheDatabaseCannotEncodeHidesNoHolder() throws Exception {
+    String latin = Servers.newPostgreSqlDatabase("TEMPLATE template0 ENCODING LATIN1");
+    assertLeads(table(latin));
+    var holders = closedLater(new TableHolders(pool(latin), PATIENT, JdbcOptions.defaults()));
+
+    assertThat(holders.of(List.of("billing", "請求")))
+        .singleElement()
+        .returns("billing", holder -> holder.name());
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"HIKARI", "AGROAL"})
   void connectionThatDiesSilentlyIsReplaced(Pool kind) throws Exception {
