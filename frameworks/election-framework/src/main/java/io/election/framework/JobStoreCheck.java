@@ -132,11 +132,12 @@ record JobStoreCheck(JobStore store, LeaderAdmin leaders, List<JobSpec> jobs) {
     return Optional.ofNullable(leaders.read(home).holder()).filter(any -> !leaders.holds(home));
   }
 
+  /** Only an answer shows that the leader has gone. */
   private boolean staysLed(Duration ttl) {
     try {
       for (int look = 0; look <= LOOKS_IN_A_TTL; look++) {
         Thread.sleep(ttl.dividedBy(LOOKS_IN_A_TTL).toMillis());
-        if (ask(this::otherLeader).isEmpty()) {
+        if (ask(() -> Optional.of(otherLeader().isEmpty())).orElse(false)) {
           return false;
         }
       }

@@ -78,7 +78,8 @@ final class JtaProbe {
     try (PreparedStatement query =
             connection.prepareStatement(
                 switch (connection.getMetaData().getDatabaseProductName()) {
-                  case "PostgreSQL" -> "SELECT pg_backend_pid()";
+                  // Behind PgBouncer, two transactions may have the same process.
+                  case "PostgreSQL" -> "SELECT concat(pg_backend_pid(), ' ', now())";
                   case "H2" -> "SELECT SESSION_ID()";
                   default -> "SELECT CONNECTION_ID()";
                 });

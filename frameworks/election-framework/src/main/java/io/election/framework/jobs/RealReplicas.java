@@ -28,7 +28,7 @@ public final class RealReplicas {
   public static final Duration TTL = Duration.ofSeconds(20);
 
   private static final long LOOK_MILLIS = 1_000;
-  private static final long LOOK_AFTER_FAILURE_MILLIS = 30_000;
+  private static final long LONGEST_LOOK_MILLIS = 30_000;
   private static final long LOOK_IN_DOUBT_MILLIS = 200;
 
   private final Supplier<LeaseHolders> opening;
@@ -124,31 +124,41 @@ public final class RealReplicas {
     String own = ClientOptions.nameOfProcess();
     SeenHolders seen = new SeenHolders();
     boolean wasAlive = false;
+    boolean hasRead = false;
+    boolean hasWarned = false;
+    long retry = LOOK_MILLIS;
+    // While the reads fail, no holder grows older.
+    long now = System.nanoTime();
     while (isOwnThread()) {
       List<String> asked = names();
-      long look = LOOK_MILLIS;
+      LeaseException failure = null;
       try {
         List<Holder> holders = table.of(asked);
-        seen.see(
-            holders.stream().filter(holder -> !holder.client().equals(own)).toList(),
-            System.nanoTime());
+        now = System.nanoTime();
+        seen.see(holders.stream().filter(holder -> !holder.client().equals(own)).toList(), now);
+        hasRead = true;
       } catch (LeaseException unreadable) {
-        // A test need not have a database that works, and its pool may log each attempt.
-        look = wasAlive ? LOOK_MILLIS : LOOK_AFTER_FAILURE_MILLIS;
+        failure = unreadable;
       }
-      long now = System.nanoTime();
       Optional<Holder> live = seen.live(now);
       if (live.isPresent() != wasAlive) {
         wasAlive = live.isPresent();
         report(live);
       }
-      boolean isInDoubt = seen.isInDoubt(now);
+      // A test need not have a database that works, but a table that exists has to be read.
+      boolean isInDoubt = hasRead ? seen.isInDoubt(now) : table.hasFoundTable();
+      if (isInDoubt && failure != null && !hasWarned) {
+        hasWarned = true;
+        reportUnread(failure);
+      }
       if (isInDoubt) {
         doubtUnlessStopped();
       } else if (live.isPresent() || names().size() == asked.size()) {
         tell(live.isPresent());
       }
-      pause(isInDoubt ? LOOK_IN_DOUBT_MILLIS : look, asked.size());
+      pause(failure != null ? retry : isInDoubt ? LOOK_IN_DOUBT_MILLIS : LOOK_MILLIS, asked.size());
+      // A pool may log each attempt.
+      retry = failure == null ? LOOK_MILLIS : Math.min(2 * retry, LONGEST_LOOK_MILLIS);
     }
   }
 
@@ -180,6 +190,14 @@ public final class RealReplicas {
       answer = CompletableFuture.completedFuture(isAlive);
     }
     pending.complete(isAlive);
+  }
+
+  private static void reportUnread(LeaseException failure) {
+    QueuedLogger.create()
+        .log(
+            Level.WARNING,
+            "the timers of this test or dev mode wait, because another process may run the jobs, and the leases cannot be read: "
+                + failure.getMessage());
   }
 
   private static void report(Optional<Holder> live) {

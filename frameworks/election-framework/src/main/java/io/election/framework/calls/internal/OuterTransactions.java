@@ -59,32 +59,46 @@ public final class OuterTransactions {
         && Collections.disjoint(takenLate.getOrDefault(transaction, Set.of()), grant.locks())) {
       return;
     }
-    if (hasSnapshot(grant, enlisted)) {
-      // The transaction keeps the lock after this call, but its snapshot stays old.
-      takenLate
-          .computeIfAbsent(transaction, key -> ConcurrentHashMap.newKeySet())
-          .addAll(grant.locks());
-      if (!LockGuard.suspendsTransaction(grant.call())) {
-        throw refusal(
-            grant.call(),
-            "its caller's transaction has used the database before the lock "
-                + lock
-                + ", so at REPEATABLE READ it would read old rows",
-            "use READ COMMITTED for the caller's transaction; if the locked code uses no rows, give its method NOT_SUPPORTED in @Transactional, or an EJB's in @TransactionAttribute");
+    String cause =
+        "its caller's transaction has used the database before the lock "
+            + lock
+            + ", so at REPEATABLE READ it would read old rows";
+    try {
+      if (!hasSnapshot(grant, enlisted)) {
+        return;
       }
+    } catch (SQLException unknown) {
+      cause =
+          "its caller's transaction may read rows from before the lock "
+              + lock
+              + ", and the check of that has failed ("
+              + String.valueOf(unknown.getMessage()).lines().findFirst().orElse("")
+              + ")";
+    }
+    // The transaction keeps the lock after this call, but its snapshot stays old.
+    takenLate
+        .computeIfAbsent(transaction, key -> ConcurrentHashMap.newKeySet())
+        .addAll(grant.locks());
+    if (!LockGuard.suspendsTransaction(grant.call())) {
+      throw refusal(
+          grant.call(),
+          cause,
+          "use READ COMMITTED for the caller's transaction; if the locked code uses no rows, give its method NOT_SUPPORTED in @Transactional, or an EJB's in @TransactionAttribute");
     }
   }
 
-  private boolean hasSnapshot(GrantedCall grant, Enlisted enlisted) {
+  /** Throws if the database is one of those that lose updates, and does not tell. */
+  private boolean hasSnapshot(GrantedCall grant, Enlisted enlisted) throws SQLException {
+    boolean mayLoseUpdates = false;
     try {
       Connection connection = enlisted.find().orElse(null);
       if (connection == null) {
         return false;
       }
-      int isolation = connection.getTransactionIsolation();
       String product = connection.getMetaData().getDatabaseProductName();
-      if (isolation != Connection.TRANSACTION_REPEATABLE_READ
-          || !product.matches("MySQL|MariaDB")) {
+      mayLoseUpdates = product.matches("MySQL|MariaDB");
+      int isolation = connection.getTransactionIsolation();
+      if (isolation != Connection.TRANSACTION_REPEATABLE_READ || !mayLoseUpdates) {
         checkIsolation(grant.lock(), grant.call(), isolation);
         return false;
       }
@@ -101,8 +115,13 @@ public final class OuterTransactions {
         }
       }
     } catch (SQLException failure) {
-      // The application's next statement reports any other failure.
-      return failure.getErrorCode() == HAS_BEGUN;
+      // A transaction without a connection cannot commit, and its next statement reports that.
+      if (!mayLoseUpdates || String.valueOf(failure.getSQLState()).startsWith("08")) {
+        return false;
+      } else if (failure.getErrorCode() == HAS_BEGUN) {
+        return true;
+      }
+      throw failure;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.election.quarkus.runtime;
 
+import io.election.api.internal.LibraryMismatch;
 import io.election.api.lease.ApplicationResources;
 import io.election.engine.loop.GrantedCall;
 import io.election.framework.calls.internal.OuterTransactions;
@@ -75,6 +76,10 @@ final class AgroalIsolation {
       Object jta =
           get(pool, "configuration.AgroalConnectionPoolConfiguration", "transactionIntegration");
       return get(jta, "transaction.TransactionIntegration", "getTransactionAware") != null;
+    } catch (NoSuchMethodException | IllegalAccessException changed) {
+      LibraryMismatch.warn(
+          "Agroal", changed.toString(), "a lock inside an old snapshot is not refused");
+      return false;
     } catch (ReflectiveOperationException | IllegalArgumentException otherPool) {
       return false;
     }
