@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.WaitAtMost;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
@@ -40,7 +41,7 @@ public class QuarkusShop {
     }
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   void workForEver(CompletableFuture<Void> begun) {
     begun.complete(null);
     new CompletableFuture<Void>().join();

@@ -76,12 +76,11 @@ class KotlinNeighboursTest {
 
   @Test
   void doubtfulCallsGetAWarning(CapturedOutput output) {
-    start(List.of(LambdaOfHolder.class, HelperOfHolder.class, OfALeader.class));
+    start(List.of(LambdaOfHolder.class, HelperOfHolder.class));
 
     new NeighbourTable()
         .warns("a lambda of the holder", "LambdaOfHolder.sell()", "plain loop")
         .warns("a public helper of the holder", "HelperOfHolder.sell()", "annotate the caller")
-        .warns("@LeaderOnly", "OfALeader.sell()", "annotate the caller")
         .assertWarnings(SpringNeighboursTest.warnings(output));
   }
 
@@ -91,6 +90,7 @@ class KotlinNeighboursTest {
     for (Class<?> bean :
         List.of(
             WithDefault.class,
+            OfALeader.class,
             InLambda.class,
             InRunCatching.class,
             InScopeFunction.class,

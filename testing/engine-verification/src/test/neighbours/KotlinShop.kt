@@ -151,15 +151,15 @@ class HelperOfHolder : KotlinShop() {
     fun order(body: Runnable) = sell(body)
 }
 
+// These beans fail the start.
+
 @Component
 class OfALeader {
-    @LeaderOnly
+    @LeaderOnly(onFollower = LeaderOnly.OnFollower.THROW)
     fun sell(count: Int = 1) {}
 
     fun order() = sell()
 }
-
-// These beans fail the start.
 
 @Component
 class SuspendingWithKey {

@@ -5,6 +5,7 @@ import io.election.api.Elections;
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
@@ -55,14 +56,14 @@ public class FenceCases {
   /** Begins its transactions with an interceptor. */
   @ApplicationScoped
   public static class Managed {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional
     public void required(Runnable work) {
       work.run();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional(Transactional.TxType.REQUIRES_NEW)
     public void requiresNew(Runnable work) {
@@ -143,7 +144,9 @@ public class FenceCases {
                       writer.accept("INSERT INTO " + kind + "_entry VALUES (" + id + ")");
                       then.run();
                     }));
-    return outcome + " " + sql(database, "SELECT COUNT(*) FROM " + kind + "_entry WHERE id = " + id);
+    return outcome
+        + " "
+        + sql(database, "SELECT COUNT(*) FROM " + kind + "_entry WHERE id = " + id);
   }
 
   private void raiseFence(int step) {
@@ -152,7 +155,8 @@ public class FenceCases {
 
   private String lock(Consumer<Runnable> around) {
     AtomicBoolean rivalRan = new AtomicBoolean();
-    Runnable rival = () -> elections.runExclusively("lock", Duration.ZERO, () -> rivalRan.set(true));
+    Runnable rival =
+        () -> elections.runExclusively("lock", Duration.ZERO, () -> rivalRan.set(true));
     AtomicBoolean ran = new AtomicBoolean();
     around.accept(
         () ->

@@ -2,12 +2,13 @@ package org.acme;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.ejb.Stateless;
 
 /** Has transactions of the container. */
 @Stateless
 public class FencedSession {
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   @Fenced
   public void fenced(Runnable work) {
     work.run();

@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Leadership;
 import io.election.api.LeadershipLost;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,12 +25,12 @@ public class Replica {
   @Named("billing")
   Election billing;
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   void order() {
     System.out.println("orders ran with token " + token(election));
   }
 
-  @LeaderOnly("billing")
+  @LeaderOnly(value = "billing", onFollower = OnFollower.SKIP)
   void bill() {
     System.out.println("billing ran with token " + token(billing));
   }

@@ -2,6 +2,7 @@ package org.acme.billing;
 
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -71,17 +72,17 @@ public class Jobs {
     throw new IllegalStateException("the mail server in Zürich is down");
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void registered() {
     Billing.report();
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void lambda() {
     Billing.report();
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void triggered() {
     Billing.report();
   }

@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import java.nio.charset.StandardCharsets;
 import java.util.Scanner;
 import java.util.function.Consumer;
@@ -32,7 +33,7 @@ public class Ledger {
   }
 
   /** An inner guarded call must not be skipped in a drain either. */
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void write(String message) throws InterruptedException {
     long began = System.currentTimeMillis();
     Thread.sleep(millis);

@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.EnumSet;
@@ -22,13 +23,13 @@ public class BootLedger {
 
   @Component
   public static class Guards {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced(innerTransactions = true)
     public void fenced(Runnable work) {
       work.run();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     public void unfenced(Runnable work) {
       work.run();
     }

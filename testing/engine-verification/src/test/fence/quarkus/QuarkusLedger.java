@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
@@ -15,14 +16,14 @@ public class QuarkusLedger {
 
   @ApplicationScoped
   public static class Guards {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional
     public void fenced(Runnable work) {
       work.run();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Transactional
     public void unfenced(Runnable work) {
       work.run();

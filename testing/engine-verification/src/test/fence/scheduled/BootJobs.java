@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.admin.ElectionAdmin;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -49,7 +50,7 @@ public class BootJobs {
       Runs.passGate(transactions);
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced(innerTransactions = true)
     public void deposit() {
       Runs.deposit(transactions);

@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.admin.ElectionAdmin;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -46,7 +47,7 @@ public class QuarkusJobs {
       Runs.passGate(transactions);
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced(innerTransactions = true)
     public void deposit() {
       Runs.deposit(transactions);

@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -11,7 +12,7 @@ import jakarta.ejb.TransactionAttributeType;
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class LedgerBean {
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   @Fenced
   public void fenced(Runnable work) {
     work.run();

@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
@@ -30,14 +31,14 @@ public class WarLedger {
 
   @ApplicationScoped
   public static class Guards {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional
     public void fenced(Runnable work) {
       work.run();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Transactional
     public void unfenced(Runnable work) {
       work.run();

@@ -21,12 +21,12 @@ import java.lang.annotation.Target;
  *       consumers that would lose a skipped message are refused. See {@link ReceivesBroadcast}.
  * </ul>
  *
- * <p>A follower skips a call. So a method must return {@code void} or a {@code
- * CompletionStage<Void>}, unless it has {@link OnFollower#THROW}. Quarkus also takes a {@code
- * Uni<Void>}, Jakarta EE a {@code CompletableFuture<Void>}, and Spring Boot that future, a {@code
- * Mono<Void>} or a {@code Flux<Void>}. Other results are refused when the application is built or
- * started. In Spring Boot, a scheduled method may return anything; a direct call of it then throws
- * on a follower.
+ * <p>A follower skips a call or throws, as {@link #onFollower} says. A method must return {@code
+ * void} or a {@code CompletionStage<Void>}, unless it has {@link OnFollower#THROW}. Quarkus also
+ * takes a {@code Uni<Void>}, Jakarta EE a {@code CompletableFuture<Void>}, and Spring Boot that
+ * future, a {@code Mono<Void>} or a {@code Flux<Void>}. Other results are refused when the
+ * application is built or started. In Spring Boot, a scheduled method may return anything; a direct
+ * call of it then throws on a follower.
  *
  * <p>A call inside another call of the same election shares its lease. It is never skipped, and
  * throws {@link NotLeaderException} once that lease has ended, unless a listener is handling a
@@ -57,9 +57,13 @@ public @interface LeaderOnly {
   @Nonbinding
   String value() default "";
 
-  /** What a call does where this replica does not lead. */
+  /**
+   * What a call does where this replica does not lead. A method that only your own code calls must
+   * state it: {@link OnFollower#THROW} if a request, a listener or a job calls it, and {@link
+   * OnFollower#SKIP} if each replica makes the call.
+   */
   @Nonbinding
-  OnFollower onFollower() default OnFollower.SKIP;
+  OnFollower onFollower() default OnFollower.UNSTATED;
 
   /** What a call does where this node does not lead. */
   enum OnFollower {
@@ -69,6 +73,13 @@ public @interface LeaderOnly {
      */
     SKIP,
     /** Fails with {@link NotLeaderException}. */
-    THROW
+    THROW,
+    /**
+     * The default, which acts like {@link #SKIP}. The build or the start refuses it, except on a
+     * scheduled or timeout method, a message consumer, an event listener or an observer.
+     *
+     * @since 3.0
+     */
+    UNSTATED
   }
 }

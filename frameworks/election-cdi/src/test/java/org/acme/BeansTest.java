@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.test.FakeElection;
@@ -86,7 +87,7 @@ class BeansTest {
   }
 
   @Stereotype
-  @LeaderOnly("sweeps")
+  @LeaderOnly(value = "sweeps", onFollower = OnFollower.SKIP)
   @Retention(RetentionPolicy.RUNTIME)
   @interface Sweeps {}
 

@@ -63,6 +63,11 @@ class CdiContractTest extends FrameworkContract {
       onEvent(event);
     }
 
+    @LeaderOnly
+    void book(@Observes Sale sale) {
+      onSale();
+    }
+
     @Asynchronous(runAt = @Schedule(cron = "* * * * * *"))
     @LeaderOnly(CRON)
     void cron() {
@@ -111,6 +116,11 @@ class CdiContractTest extends FrameworkContract {
   @Override
   protected <T> T bean(Class<T> type) {
     return application.select(type).get();
+  }
+
+  @Override
+  protected void publish(ContractWork.Sale sale) {
+    application.getBeanManager().getEvent().fire(sale);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.election.api.Election;
 import io.election.api.Exclusive;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Leadership;
 import io.election.api.LeadershipAcquired;
 import io.election.layers.ExclusiveContract;
@@ -65,7 +66,7 @@ class CdiExclusiveTest extends ExclusiveContract {
 
     void observe(@Observes @Named("mail") LeadershipAcquired acquired) {}
 
-    @LeaderOnly("stock")
+    @LeaderOnly(value = "stock", onFollower = OnFollower.SKIP)
     void audit() {}
 
     @Timeout

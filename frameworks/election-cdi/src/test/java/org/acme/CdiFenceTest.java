@@ -9,6 +9,7 @@ import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
@@ -145,7 +146,7 @@ class CdiFenceTest {
 
   @Singleton
   static class Ledger {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced(innerTransactions = true)
     void fenced(Runnable work) {
       work.run();
@@ -164,7 +165,7 @@ class CdiFenceTest {
   static class Manual {
     UserTransaction transaction;
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     void work() {}
   }
@@ -317,7 +318,7 @@ class CdiFenceTest {
   static class TransactionalBase {}
 
   @Singleton
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Inheriting extends TransactionalBase {
     @Fenced
     void ofClass() {}
@@ -333,14 +334,14 @@ class CdiFenceTest {
 
   @Singleton
   @Service
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Stereotyped {
     @Fenced
     void ofStereotype() {}
   }
 
   @Singleton
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Plain {
     @Fenced
     void wrongPlain() {}
@@ -348,7 +349,7 @@ class CdiFenceTest {
 
   @Singleton
   @Stateless
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Session {
     @Fenced
     public void ofContainer() {}
@@ -361,7 +362,7 @@ class CdiFenceTest {
   @Singleton
   @Stateless
   @TransactionAttribute(TransactionAttributeType.NEVER)
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class SessionWithout {
     @Fenced
     @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
@@ -374,7 +375,7 @@ class CdiFenceTest {
   @Singleton
   @Stateless
   @TransactionManagement(TransactionManagementType.BEAN)
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class SelfManaged {
     @Fenced
     public void wrongManagement() {}
@@ -424,7 +425,7 @@ class CdiFenceTest {
   }
 
   static class FencedBase {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     void work() {}
   }
@@ -432,7 +433,7 @@ class CdiFenceTest {
   @Singleton
   static class Overriding extends FencedBase {
     @Override
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void work() {}
   }
 

@@ -7,6 +7,7 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -158,7 +159,7 @@ class ConsumersTest {
 
   static class Ledger {
     @LeaderOnly
-    void write() {}
+    void write(@Observes String entry) {}
   }
 
   static class Writing {
@@ -169,25 +170,25 @@ class ConsumersTest {
   static class UnguardedOfQueue extends Writing implements MessageListener {
     @Override
     public void onMessage(Message message) {
-      ledger.write();
+      ledger.write("entry");
     }
   }
 
   static class UnguardedOfChannels extends Writing {
     @Incoming("orders")
     void shared(String text) {
-      ledger.write();
+      ledger.write("entry");
     }
 
     @Incoming("prices")
     @ReceivesBroadcast
     void declared(String text) {
-      ledger.write();
+      ledger.write("entry");
     }
 
     @Incoming("rates")
     void recognized(String text) {
-      ledger.write();
+      ledger.write("entry");
     }
   }
 

@@ -265,7 +265,7 @@ class RefusedUsesTest {
   }
 
   static class Product {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.THROW)
     void work() {}
   }
 
@@ -287,11 +287,11 @@ class RefusedUsesTest {
 
   static class GuardedOverride extends Product {
     @Override
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void work() {}
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.THROW)
   static class GuardedClass extends Product {
     @Override
     void work() {}
@@ -309,7 +309,7 @@ class RefusedUsesTest {
   }
 
   static class MissingKey {
-    @LeaderOnly("report-${region}")
+    @LeaderOnly(value = "report-${region}", onFollower = OnFollower.SKIP)
     void work() {}
   }
 
@@ -369,7 +369,7 @@ class RefusedUsesTest {
   }
 
   static class TwoSelfCalls extends SelfCall {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void more() {}
 
     void tock() {

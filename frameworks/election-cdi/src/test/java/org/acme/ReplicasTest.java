@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipAcquired;
 import io.election.api.MembersControl;
 import io.election.fixtures.Awaiting;
@@ -132,7 +133,7 @@ class ReplicasTest {
   }
 
   static class Guarded {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void work() {}
   }
 

@@ -62,7 +62,7 @@ class AdviceTest {
       this.log = log.lines;
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void plain() {
       log.add("plain");
     }
@@ -72,7 +72,7 @@ class AdviceTest {
       return 42;
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     CompletableFuture<Void> future() {
       log.add("future");
       return CompletableFuture.completedFuture(null);
@@ -83,7 +83,7 @@ class AdviceTest {
       return CompletableFuture.completedFuture("value");
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     Mono<Void> mono() {
       return Mono.fromRunnable(() -> log.add("mono"));
     }
@@ -93,7 +93,7 @@ class AdviceTest {
       return Flux.just(1, 2);
     }
 
-    @LeaderOnly("report-${region:eu}")
+    @LeaderOnly(value = "report-${region:eu}", onFollower = OnFollower.SKIP)
     void named() {
       log.add("named");
     }
@@ -166,7 +166,7 @@ class AdviceTest {
   }
 
   interface Sweeper {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void sweep();
   }
 
@@ -183,7 +183,7 @@ class AdviceTest {
     }
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class WholeClass extends Sweeping {
     WholeClass(Log log) {
       super(log);
@@ -252,7 +252,7 @@ class AdviceTest {
     }
 
     @Async
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     Future<Void> work(String line) {
       log.lines.add(line);
       return CompletableFuture.completedFuture(null);
@@ -303,7 +303,7 @@ class AdviceTest {
   @Import(Transactions.class)
   static class Writer {
     @Transactional
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     public void write() {}
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class FencedTransactionsTest {
   @Retention(RetentionPolicy.RUNTIME)
   @interface Composed {}
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Methods {
     @Fenced
     @Composed
@@ -88,7 +89,7 @@ class FencedTransactionsTest {
   static class Base {}
 
   @Lazy
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Inheriting extends Base {
     @Fenced
     void ofClass() {}
@@ -116,11 +117,11 @@ class FencedTransactionsTest {
   }
 
   interface Orders {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     default void store() {}
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     default void query() {}
   }

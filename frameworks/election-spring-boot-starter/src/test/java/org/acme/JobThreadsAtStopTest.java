@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.log.LogQueue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,12 +37,12 @@ class JobThreadsAtStopTest {
   }
 
   static class Store {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void save(AtomicInteger count) {
       count.incrementAndGet();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void tidy() {}
   }
 

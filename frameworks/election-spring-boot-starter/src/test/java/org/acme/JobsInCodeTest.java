@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderScheduler;
 import io.election.api.NotLeaderException;
 import io.election.api.admin.ElectionAdmin;
@@ -371,13 +372,13 @@ class JobsInCodeTest {
   }
 
   static class Guarded {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void called() {}
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void triggered() {}
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void forwarded() {}
   }
 

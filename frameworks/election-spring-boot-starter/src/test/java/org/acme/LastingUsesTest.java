@@ -9,6 +9,7 @@ import io.election.api.Elections;
 import io.election.api.Exclusive;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderScheduler;
 import io.election.api.NotLeaderException;
 import io.election.api.admin.ElectionAdmin;
@@ -120,7 +121,7 @@ class LastingUsesTest {
   }
 
   static class OfTheLeader {
-    @LeaderOnly("stock")
+    @LeaderOnly(value = "stock", onFollower = OnFollower.SKIP)
     void audit() {}
   }
 

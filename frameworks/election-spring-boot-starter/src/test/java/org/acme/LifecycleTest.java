@@ -198,7 +198,7 @@ class LifecycleTest {
   }
 
   static class SlowWork {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void work(Latches latches) throws InterruptedException {
       latches.pass();
     }

@@ -27,6 +27,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.annotation.JmsListener;
@@ -87,6 +88,7 @@ abstract class ListenerTestBase {
   static class Ledger {
     @Autowired Seen seen;
 
+    @EventListener
     @LeaderOnly
     void write(String text) {
       seen.tokens.add(LeaderCall.current().token());

@@ -91,7 +91,7 @@ class LockTableTest {
     }
 
     @Override
-    @LeaderOnly("named")
+    @LeaderOnly(value = "named", onFollower = OnFollower.SKIP)
     public void skipping(Runnable work) {
       work.run();
     }
@@ -112,7 +112,7 @@ class LockTableTest {
     }
 
     @Override
-    @LeaderOnly("entered")
+    @LeaderOnly(value = "entered", onFollower = OnFollower.SKIP)
     public void skipping(Runnable work) {
       work.run();
     }

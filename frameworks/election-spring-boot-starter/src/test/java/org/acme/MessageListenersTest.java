@@ -270,7 +270,7 @@ class MessageListenersTest extends ListenerTestBase {
       return new JdbcTransactionManager(database);
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced(innerTransactions = true)
     void write() {}
   }

@@ -7,6 +7,7 @@ import io.election.api.Election;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.log.LogQueue;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -165,7 +166,7 @@ class RecordedJobsTest {
       calls.add();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void twice(int overload) {
       calls.add();
     }
@@ -503,7 +504,7 @@ class RecordedJobsTest {
           });
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     CompletableFuture<Void> future() {
       calls.add();
       return calls.end;
@@ -560,12 +561,12 @@ class RecordedJobsTest {
   }
 
   static class Unscheduled extends Work {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void run() {
       calls.add();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void cron() {
       calls.notes.add(LeaderCall.current().due().orElseThrow().toString());
     }

@@ -127,6 +127,9 @@ class RefusedListenersTest extends ListenerTestBase {
         .isEmpty();
   }
 
+  @LeaderOnly(onFollower = OnFollower.SKIP)
+  static class LocalSink extends Sink {}
+
   @Test
   void throwingLocalAndInactiveListenersAreAccepted() {
     var context =
@@ -135,7 +138,7 @@ class RefusedListenersTest extends ListenerTestBase {
                 Contexts.Fake.class,
                 Throwing.class,
                 Activator.class,
-                Sink.class,
+                LocalSink.class,
                 Asynchronous.class));
 
     assertThat(context.isRunning()).isTrue();

@@ -5,6 +5,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
@@ -22,12 +24,17 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.ApplicationObjectSupport;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
 /** Each use that would run on every replica, or on none, fails the start and names the method. */
@@ -93,7 +100,7 @@ class RefusedUsesTest {
   }
 
   static class Plain {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.THROW)
     void work() {}
   }
 
@@ -192,7 +199,7 @@ class RefusedUsesTest {
   }
 
   static class Generic<T> {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.THROW)
     void work(T item) {}
   }
 
@@ -259,8 +266,38 @@ class RefusedUsesTest {
     void work() {}
   }
 
+  static class StreamingJob {
+    @Scheduled(fixedRate = 1000)
+    @LeaderOnly
+    Stream<String> work() {
+      return Stream.empty();
+    }
+  }
+
+  @RestController
+  static class Endpoint {
+    @PostMapping("/work")
+    @LeaderOnly
+    void work() {}
+  }
+
+  @Lazy
+  static class LazyEndpoint extends Endpoint {}
+
+  @LeaderOnly
+  static class HelperBesideJob {
+    @Scheduled(fixedRate = 1000)
+    void tick() {}
+
+    void work() {}
+  }
+
   static Stream<Arguments> uses() {
     return Stream.of(
+        arguments(StreamingJob.class, "StreamingJob.work()", "do the work inside the method"),
+        arguments(Endpoint.class, "Endpoint.work()", "onFollower = THROW"),
+        arguments(LazyEndpoint.class, "LazyEndpoint.work()", "onFollower = THROW"),
+        arguments(HelperBesideJob.class, "HelperBesideJob.work()", "onFollower = THROW"),
         arguments(Private.class, "Private.work()", "remove private"),
         arguments(Static.class, "Static.work()", "remove static"),
         arguments(Final.class, "Final.work()", "remove final"),
@@ -307,17 +344,17 @@ class RefusedUsesTest {
       self.work(new Object[] {this, isOdd ? this : 1L << hashCode()});
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void guarded() {
       work(this);
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void work(Object caller) {}
   }
 
   static class GuardedOverride extends SelfCall {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Override
     void tick() {
       super.tick();
@@ -334,6 +371,35 @@ class RefusedUsesTest {
     void work(String item) {
       super.work(item.strip());
     }
+  }
+
+  @Scheduled(fixedRate = 1000)
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface EachSecond {}
+
+  interface Sweeper {
+    @EachSecond
+    void sweep();
+  }
+
+  static class CalledBySpring implements Sweeper, ApplicationListener<PayloadApplicationEvent<?>> {
+    @Override
+    @LeaderOnly
+    public void sweep() {}
+
+    @Override
+    @LeaderOnly
+    public void onApplicationEvent(PayloadApplicationEvent<?> event) {}
+
+    @TransactionalEventListener
+    @LeaderOnly
+    void afterCommit(String event) {}
+  }
+
+  @Test
+  void methodsThatSpringCallsNeedNoAnswer() {
+    assertThat(contexts.start(List.of(Contexts.Fake.class, CalledBySpring.class)).isRunning())
+        .isTrue();
   }
 
   static class Two {

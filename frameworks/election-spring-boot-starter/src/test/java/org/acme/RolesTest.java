@@ -8,6 +8,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderScheduler;
 import io.election.api.LeadershipAcquired;
 import io.election.api.Partitions;
@@ -340,7 +341,7 @@ class RolesTest {
   }
 
   static class Expression {
-    @LeaderOnly("#{region}")
+    @LeaderOnly(value = "#{region}", onFollower = OnFollower.SKIP)
     void work() {}
   }
 

@@ -2,6 +2,7 @@ package org.acme;
 
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderScheduler;
 import io.election.layers.ClockChangeWork;
 import io.election.layers.JobBackend;
@@ -37,7 +38,7 @@ class SpringClockChangeTest {
       onRun("annotated");
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void ofLambda() {
       onRun("lambda");
     }

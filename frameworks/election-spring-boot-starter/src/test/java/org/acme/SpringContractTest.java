@@ -61,6 +61,12 @@ class SpringContractTest extends IntervalJobContract {
       onEvent(event);
     }
 
+    @EventListener
+    @LeaderOnly
+    void book(Sale sale) {
+      onSale();
+    }
+
     @Scheduled(cron = "* * * * * *")
     @LeaderOnly(CRON)
     void cron() {
@@ -95,6 +101,11 @@ class SpringContractTest extends IntervalJobContract {
   @Override
   protected <T> T bean(Class<T> type) {
     return application.getBean(type);
+  }
+
+  @Override
+  protected void publish(ContractWork.Sale sale) {
+    application.publishEvent(sale);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.election.api.Exclusive;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderScheduler;
 import io.election.api.NotLeaderException;
 import io.election.layers.ExclusiveContract;
@@ -44,7 +45,7 @@ class SpringExclusiveTest extends ExclusiveContract {
       runJob();
     }
 
-    @LeaderOnly("left")
+    @LeaderOnly(value = "left", onFollower = OnFollower.SKIP)
     void ofLeftName() {}
 
     @Exclusive(NAME)

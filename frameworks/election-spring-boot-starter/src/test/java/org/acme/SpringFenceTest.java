@@ -7,6 +7,7 @@ import io.election.api.Elections;
 import io.election.api.Fence;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.jdbc.JdbcFences;
 import io.election.test.FakeElection;
@@ -86,20 +87,20 @@ class SpringFenceTest {
   }
 
   static class Ledger {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional
     void fenced(Runnable work) {
       work.run();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced(innerTransactions = true)
     void withoutTransaction(Runnable work) {
       work.run();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     void unfenced(Runnable work) {
       work.run();
@@ -376,7 +377,7 @@ class SpringFenceTest {
   }
 
   static class Namesake {
-    @LeaderOnly("orders")
+    @LeaderOnly(value = "orders", onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional
     void fenced(Runnable work) {

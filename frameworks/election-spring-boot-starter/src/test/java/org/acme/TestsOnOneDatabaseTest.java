@@ -8,6 +8,7 @@ import io.election.api.Election;
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.spring.test.AutoConfigureFakeScheduler;
 import io.election.test.FakeElection;
@@ -58,7 +59,7 @@ class TestsOnOneDatabaseTest {
       return database;
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional
     void fenced(Runnable work) {

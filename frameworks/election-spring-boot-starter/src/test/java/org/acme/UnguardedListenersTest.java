@@ -18,12 +18,15 @@ import org.acme.RefusedListenersTest.SqsListener;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.adapter.MessageListenerAdapter;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** A listener on every replica must not call a method that a follower skips. */
 class UnguardedListenersTest extends ListenerTestBase {
@@ -34,9 +37,18 @@ class UnguardedListenersTest extends ListenerTestBase {
   @Retention(RetentionPolicy.RUNTIME)
   @interface MayBeSkipped {}
 
+  record Sale(String item) {}
+
+  record Visit(String item) {}
+
   static class Ledger {
+    @EventListener
     @LeaderOnly
     void write(String text) {}
+
+    @EventListener
+    @LeaderOnly
+    void book(Sale sale) {}
 
     void write(int overloaded) {}
 
@@ -61,15 +73,40 @@ class UnguardedListenersTest extends ListenerTestBase {
   @LeaderOnly
   static class Archive implements Store<String>, Runnable {
     @Override
+    @EventListener
     public void keep(String entry) {}
 
     @Override
+    @Scheduled(fixedRate = 1000)
     public void run() {}
+  }
+
+  static class Office {
+    @Autowired Ledger ledger;
+    @Autowired ApplicationEventPublisher events;
+
+    void file(String text) {
+      ledger.write(text);
+    }
+
+    @Exclusive("office")
+    void fileUnderLock(String text) {
+      ledger.write(text);
+    }
+
+    void sell(String item) {
+      events.publishEvent(new Sale(item));
+    }
+
+    void show(String item) {
+      events.publishEvent(new Visit(item));
+    }
   }
 
   static class Wrong implements MessageListener {
     @Autowired Ledger ledger;
     @Autowired @Lazy Store<String> store;
+    @Autowired Office office;
 
     @Bean
     static DefaultMessageListenerContainer own(Wrong bean, @Value("${queue}") String queue) {
@@ -96,6 +133,16 @@ class UnguardedListenersTest extends ListenerTestBase {
     }
 
     @SqsListener
+    void throughOtherBean(String text) {
+      office.file(text);
+    }
+
+    @SqsListener
+    void throughEvent(String text) {
+      office.sell(text);
+    }
+
+    @SqsListener
     void byReference(List<String> texts) {
       texts.forEach(ledger::write);
     }
@@ -114,6 +161,7 @@ class UnguardedListenersTest extends ListenerTestBase {
 
   static class Right {
     @Autowired Ledger ledger;
+    @Autowired Office office;
     Runnable other = () -> {};
 
     @Bean
@@ -133,6 +181,8 @@ class UnguardedListenersTest extends ListenerTestBase {
       ledger.throwing();
       ledger.locked();
       other.run();
+      office.fileUnderLock(text);
+      office.show(text);
     }
 
     @JmsListener(destination = "${queue}")
@@ -163,7 +213,13 @@ class UnguardedListenersTest extends ListenerTestBase {
 
     assertThat(REFUSED.matcher(refusal).results().map(found -> found.group(1)))
         .containsExactlyInAnyOrder(
-            "direct", "throughOwnMethod", "byReference", "onMessage", "handleMessage");
+            "direct",
+            "throughOwnMethod",
+            "throughOtherBean",
+            "throughEvent",
+            "byReference",
+            "onMessage",
+            "handleMessage");
     assertThat(refusal).contains("Ledger.write()", "Archive.keep()", "onFollower = SKIP");
   }
 
@@ -174,7 +230,7 @@ class UnguardedListenersTest extends ListenerTestBase {
 
   private List<Class<?>> with(Class<?> listener) {
     List<Class<?>> all = new ArrayList<>(beans(Contexts.Fake.class, listener));
-    all.addAll(List.of(Ledger.class, Archive.class));
+    all.addAll(List.of(Ledger.class, Archive.class, Office.class));
     return all;
   }
 }

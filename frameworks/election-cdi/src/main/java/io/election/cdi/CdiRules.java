@@ -67,6 +67,7 @@ final class CdiRules {
           .or(() -> SHARED.problemOfLock(use.bean(), use.method(), use.guard()))
           .or(() -> LockRules.severalLocks(use.bean(), use.method()))
           .or(() -> SHARED.problem(use.bean(), use.method(), use.onFollower()))
+          .or(() -> problemOfDefault(use))
           .ifPresent(problems::add);
     }
     Class<?> bean = type.getJavaClass();
@@ -122,6 +123,13 @@ final class CdiRules {
         .map(method -> ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method)).reason())
         .forEach(problems::add);
     return problems;
+  }
+
+  /** See {@link LeaderOnlyRules#problemOfDefault}. */
+  static Optional<String> problemOfDefault(GuardedUse use) {
+    return use.isScheduled() || GuardedUse.isCalledByContainer(use.annotated())
+        ? Optional.empty()
+        : SHARED.problemOfDefault(use.bean(), use.method(), use.onFollower());
   }
 
   /** A mark on a decorated interface is for the decorated bean, which has a check of its own. */

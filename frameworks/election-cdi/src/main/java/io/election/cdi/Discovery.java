@@ -23,6 +23,7 @@ import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.inject.Named;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +54,9 @@ final class Discovery {
 
   /** All bean classes, also the unguarded and the message-driven ones. */
   private final Map<Class<?>, List<GuardedUse>> classes = new HashMap<>();
+
+  /** Includes the methods of servlets and of other components that are no beans. */
+  private final List<GuardedUse> ofComponents = new ArrayList<>();
 
   /** The names of elections as they are written, each with a place where it stands. */
   private final Map<String, String> names = new TreeMap<>();
@@ -150,9 +154,10 @@ final class Discovery {
   }
 
   synchronized void addComponent(AnnotatedType<?> type, BeanManager beans) {
-    if (!usesDefault && !isOurInterceptor(type)) {
-      usesDefault =
-          GuardedUse.allOf(type, beans).stream().anyMatch(use -> use.guard().name().isEmpty());
+    if (!isOurInterceptor(type)) {
+      List<GuardedUse> ofClass = GuardedUse.allOf(type, beans);
+      usesDefault |= ofClass.stream().anyMatch(use -> use.guard().name().isEmpty());
+      ofComponents.addAll(ofClass);
     }
   }
 
@@ -203,6 +208,10 @@ final class Discovery {
       List<GuardedUse> ofClass = uses.getOrDefault(type.getJavaClass(), List.of());
       problems.addAll(CdiRules.selfCalls(type, ofClass, expanded));
     }
+    ofComponents.stream()
+        .filter(use -> !uses.containsKey(use.bean()))
+        .flatMap(use -> CdiRules.problemOfDefault(use).stream())
+        .forEach(problems::add);
     classes.values().stream()
         .flatMap(List::stream)
         .filter(use -> MessageRules.isRefused(use.guard()))
@@ -214,13 +223,11 @@ final class Discovery {
     List<Callee> guarded =
         classes.values().stream()
             .flatMap(List::stream)
-            .map(
-                use ->
-                    Callee.of(
-                        use.bean(), use.method(), use.guard().isExclusive(), use.onFollower()))
+            .map(use -> Callee.of(use.bean(), use.method(), use.onFollower()))
             .toList();
     problems.addAll(
-        MessageRules.skippedCalls(new ListenerCalls(guarded), classes.keySet(), keys::rawValue));
+        MessageRules.skippedCalls(
+            new ListenerCalls(guarded, classes.keySet()), classes.keySet(), keys::rawValue));
     return List.copyOf(problems);
   }
 

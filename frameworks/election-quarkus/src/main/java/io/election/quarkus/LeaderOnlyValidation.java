@@ -72,7 +72,7 @@ public class LeaderOnlyValidation implements BuildCompatibleExtension {
             : method.isStatic() ? Optional.empty() : ofTheClass;
     return binding
         .map(annotation -> annotation.member("onFollower").asEnumConstant())
-        .filter(OnFollower.SKIP.name()::equals)
+        .filter(answer -> !answer.equals(OnFollower.THROW.name()))
         .isPresent();
   }
 

@@ -6,7 +6,7 @@ import jakarta.inject.Singleton;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A class that is for the leader only, but for one method. */
-@LeaderOnly
+@LeaderOnly(onFollower = OnFollower.SKIP)
 @Singleton
 public class LeaderClass {
 

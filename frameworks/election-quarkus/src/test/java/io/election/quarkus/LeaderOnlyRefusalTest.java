@@ -42,14 +42,14 @@ class LeaderOnlyRefusalTest {
             """
                     @Singleton
                     class Sweeper {
-                      @LeaderOnly void sweep() {}
-                      @LeaderOnly int count() { return 0; }
-                      @LeaderOnly String name() { return ""; }
-                      @LeaderOnly Void nothing() { return null; }
-                      @LeaderOnly Uni<String> later() { return null; }
-                      @LeaderOnly CompletionStage<String> elsewhere() { return null; }
-                      @LeaderOnly CompletionStage<?> somewhere() { return null; }
-                      @LeaderOnly CompletableFuture<Void> future() { return null; }
+                      @LeaderOnly(onFollower = OnFollower.SKIP) void sweep() {}
+                      @LeaderOnly(onFollower = OnFollower.SKIP) int count() { return 0; }
+                      @LeaderOnly(onFollower = OnFollower.SKIP) String name() { return ""; }
+                      @LeaderOnly(onFollower = OnFollower.SKIP) Void nothing() { return null; }
+                      @LeaderOnly(onFollower = OnFollower.SKIP) Uni<String> later() { return null; }
+                      @LeaderOnly(onFollower = OnFollower.SKIP) CompletionStage<String> elsewhere() { return null; }
+                      @LeaderOnly(onFollower = OnFollower.SKIP) CompletionStage<?> somewhere() { return null; }
+                      @LeaderOnly(onFollower = OnFollower.SKIP) CompletableFuture<Void> future() { return null; }
                     }
 
                     @Singleton
@@ -57,7 +57,7 @@ class LeaderOnlyRefusalTest {
                       int own() { return 0; }
                     }
 
-                    @LeaderOnly
+                    @LeaderOnly(onFollower = OnFollower.SKIP)
                     abstract class ForTheLeader {
                       void sweep() {}
                       String inherited() { return ""; }
@@ -81,14 +81,22 @@ class LeaderOnlyRefusalTest {
             "Inheriting.inherited() cannot be @LeaderOnly: it returns java.lang.String" + WAY_OUT);
   }
 
-  /** Returns the distinct warnings about {@code @LeaderOnly}. */
   @Test
-  void lockWithoutTheExtensionFailsTheBuild() {
+  void lockAndUnstatedAnswerFailTheBuildWithoutTheExtension() {
     String source =
-        "@Singleton class Sweeper { @io.election.api.Exclusive(\"stock\") void sweep() {} }";
+        """
+        @Singleton
+        class Sweeper {
+          @io.election.api.Exclusive("stock") void sweep() {}
+          @LeaderOnly void tidy() {}
+          @LeaderOnly Uni<String> later() { return null; }
+        }
+        """;
 
     assertThatThrownBy(() -> build(source))
-        .hasStackTraceContaining("Sweeper.sweep() cannot be @Exclusive: locks need the extension");
+        .hasStackTraceContaining("Sweeper.sweep() cannot be @Exclusive: locks need the extension")
+        .hasStackTraceContaining("Sweeper.tidy() cannot be @LeaderOnly: it does not say")
+        .hasStackTraceContaining("Sweeper.later() cannot be @LeaderOnly: it returns");
   }
 
   private List<String> build(String source) throws Exception {

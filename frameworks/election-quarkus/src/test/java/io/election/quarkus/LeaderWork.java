@@ -15,23 +15,23 @@ public class LeaderWork {
 
   final AtomicInteger calls = new AtomicInteger();
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void skipped() {
     calls.incrementAndGet();
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   void skippedAndVisibleHereOnly() {
     calls.incrementAndGet();
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public Uni<Void> skippedUni() {
     calls.incrementAndGet();
     return Uni.createFrom().voidItem();
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public CompletionStage<Void> skippedStage() {
     calls.incrementAndGet();
     return CompletableFuture.completedFuture(null);
@@ -62,23 +62,23 @@ public class LeaderWork {
     return "ran";
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void failing() throws IOException {
     throw new IOException("mine");
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public Uni<Void> failingUni() {
     throw new IllegalStateException("mine");
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public Uni<Void> noUni() {
     return null;
   }
 
   @Enclosed
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void insideOfWhatComesFirst() {
     calls.incrementAndGet();
   }

@@ -38,8 +38,8 @@ import org.springframework.core.Ordered;
 
 /**
  * Gives each listener container of a guarded method to a {@link LeaderConsumer}, and refuses the
- * guarded listeners that remain. It acts in the first phase of the start, when all containers exist
- * and none runs.
+ * guarded listeners that remain, and the other methods that a follower would skip unasked. It acts
+ * in the first phase of the start, when all containers exist and none runs.
  */
 final class LeaderConsumers
     implements BeanPostProcessor,
@@ -65,6 +65,9 @@ final class LeaderConsumers
 
   /** The listeners whose election is entered at the start, unless a consumer takes them. */
   private final Set<GuardDeclaration> postponed = new HashSet<>();
+
+  /** The methods that a listener container calls. */
+  private final Set<GuardDeclaration> fed = ConcurrentHashMap.newKeySet();
 
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -93,6 +96,8 @@ final class LeaderConsumers
                 use.bean(),
                 use.method(),
                 "its bean is made after the start; make it a singleton with @Lazy(false)"));
+      } else {
+        requireAnswer(use);
       }
     }
     return bean;
@@ -142,8 +147,27 @@ final class LeaderConsumers
             refusals.attempt(() -> refuse(use, line));
           }
         });
-    new UnguardedListeners(methods, context).check(refusals);
+    UnguardedListeners listeners = new UnguardedListeners(methods, context);
+    // Lazy beans, prototypes and scoped beans are checked by their declared types.
+    Stream.concat(
+            listeners.beansOfApplication().values().stream()
+                .flatMap(type -> methods.of(type).values().stream()),
+            unmatched.keySet().stream())
+        .distinct()
+        .forEach(use -> refusals.attempt(() -> requireAnswer(use)));
+    listeners.check(refusals);
     refusals.throwAny();
+  }
+
+  /** Only the containers show that Spring calls the delegate of an adapter. */
+  private void requireAnswer(GuardDeclaration use) {
+    Optional<String> problem =
+        use.rules()
+            .problemOfDefault(use.bean(), use.method(), use.onFollower())
+            .filter(_ -> !fed.contains(use) && !ListenerMethods.isEndpoint(use, context));
+    if (problem.isPresent()) {
+      throw new StartRefusedException("%s", problem.get());
+    }
   }
 
   private Source source(GuardDeclaration use, String name) {
@@ -179,6 +203,7 @@ final class LeaderConsumers
     for (ListenerContainer container : all) {
       List<GuardDeclaration> uses = uses(container);
       uses.forEach(unmatched::remove);
+      fed.addAll(uses);
       if (uses.stream().anyMatch(competing::contains)) {
         uses.forEach(this::refuseLock);
         problem(container, uses)
@@ -262,7 +287,7 @@ final class LeaderConsumers
       return;
     }
     refuseLock(use);
-    if (use.onFollower() == OnFollower.SKIP) {
+    if (use.onFollower() != OnFollower.THROW) {
       throw new StartRefusedException("%s", line);
     } else {
       warn(

@@ -24,6 +24,9 @@ final class ListenerMethods {
       Pattern.compile("(Amqp|Pulsar|ReactivePulsar|Sqs|ServiceBus|EventHubs)(Listener|Handler)");
   private static final Pattern INTEGRATION =
       Pattern.compile("ServiceActivator|Transformer|Filter|Router|Splitter|Aggregator");
+  private static final String MESSAGE_HANDLER = "org.springframework.messaging.MessageHandler";
+  private static final String CONSUMER = "java.util.function.Consumer";
+  private static final String BINDINGS = "BindableFunctionProxyFactory";
 
   private ListenerMethods() {}
 
@@ -35,6 +38,16 @@ final class ListenerMethods {
   /** Returns whether messages from outside the process may reach this method of the named bean. */
   static boolean isListener(BeanMethod use, String name, ApplicationContext context) {
     return isConsumer(use, name, context) || isEndpointBesideBroker(use, context);
+  }
+
+  /** Returns whether the method is written to receive events or messages, of whatever origin. */
+  static boolean isEndpoint(GuardDeclaration guarded, ApplicationContext context) {
+    BeanMethod use = BeanMethod.of(guarded);
+    return LeaderOnlyCheck.isListener(use.method())
+        || Stream.of(WITH_REGISTRY, OTHER, INTEGRATION)
+            .anyMatch(kind -> annotations(use).stream().anyMatch(kind.asMatchPredicate()))
+        || overrides(use, MESSAGE_HANDLER, "handleMessage")
+        || (overrides(use, CONSUMER, "accept") && has(context, BINDINGS));
   }
 
   /** Returns the origin of the method's messages. All singletons must exist by now. */
@@ -57,12 +70,12 @@ final class ListenerMethods {
       }
     }
     return MessageRules.isListener(use.bean(), use.method())
-        || (overrides(use, "java.util.function.Consumer", "accept") && isBound(name, context));
+        || (overrides(use, CONSUMER, "accept") && isBound(name, context));
   }
 
   /** Without a broker's adapter, the channels of Spring Integration carry only local messages. */
   private static boolean isEndpointBesideBroker(BeanMethod use, ApplicationContext context) {
-    return (overrides(use, "org.springframework.messaging.MessageHandler", "handleMessage")
+    return (overrides(use, MESSAGE_HANDLER, "handleMessage")
             || annotations(use).stream().anyMatch(INTEGRATION.asMatchPredicate()))
         && has(context, IntegrationChannels.OF_BROKER);
   }
@@ -80,7 +93,7 @@ final class ListenerMethods {
     String functions =
         context.getEnvironment().getProperty("spring.cloud.function.definition", name);
     return List.of(functions.split("[;|,\\s]+")).contains(name)
-        && has(context, "BindableFunctionProxyFactory")
+        && has(context, BINDINGS)
         && !new Broadcasts(context).isAnonymousBinding(name);
   }
 

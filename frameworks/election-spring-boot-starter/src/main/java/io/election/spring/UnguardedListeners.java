@@ -27,9 +27,9 @@ record UnguardedListeners(GuardedMethods methods, ConfigurableApplicationContext
         new ListenerCalls(
             beans.values().stream()
                 .flatMap(type -> methods.of(type).values().stream())
-                .map(
-                    use -> Callee.of(use.bean(), use.method(), use.isExclusive(), use.onFollower()))
-                .toList());
+                .map(use -> Callee.of(use.bean(), use.method(), use.onFollower()))
+                .toList(),
+            beans.values());
     if (!calls.arePossible()) {
       return;
     }
@@ -80,7 +80,7 @@ record UnguardedListeners(GuardedMethods methods, ConfigurableApplicationContext
     return fed;
   }
 
-  private Map<String, Class<?>> beansOfApplication() {
+  Map<String, Class<?>> beansOfApplication() {
     Map<String, Class<?>> beans = new LinkedHashMap<>();
     for (String name : context.getBeanNamesForType(Object.class, true, false)) {
       Class<?> type = classOf(name);

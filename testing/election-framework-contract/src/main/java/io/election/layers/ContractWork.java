@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * The methods of {@link FrameworkContract}. A framework's subclass is a bean, and calls the {@code
@@ -27,18 +28,21 @@ public abstract class ContractWork {
   /** The election of the job that fires at the start and then each day. */
   public static final String DAILY = "daily";
 
+  /** An event of the application. */
+  public record Sale() {}
+
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final List<Instant> cronRuns = new CopyOnWriteArrayList<>();
   private final Set<Long> tickedSeconds = ConcurrentHashMap.newKeySet();
   private final AtomicInteger dailyRuns = new AtomicInteger();
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void plain() {
     log.add("plain");
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public CompletionStage<Void> stage() {
     log.add("stage");
     return CompletableFuture.completedFuture(null);
@@ -54,12 +58,17 @@ public abstract class ContractWork {
     return CompletableFuture.completedFuture("value");
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.THROW)
+  public Stream<String> prices() {
+    return Stream.of("price");
+  }
+
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void fail() throws IOException {
     throw new IOException("its own");
   }
 
-  @LeaderOnly("report-${region:eu}")
+  @LeaderOnly(value = "report-${region:eu}", onFollower = OnFollower.SKIP)
   public void named() {
     log.add("named");
   }
@@ -71,6 +80,11 @@ public abstract class ContractWork {
     } else if (event instanceof LeadershipLost lost) {
       events.add("lost " + lost.term());
     }
+  }
+
+  /** For an observer of a {@link Sale} with a plain {@code @LeaderOnly}. */
+  protected void onSale() {
+    log.add("sale");
   }
 
   /** For a cron job of each second with {@code @LeaderOnly(CRON)}. */

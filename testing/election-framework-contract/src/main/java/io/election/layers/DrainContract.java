@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.thread.DaemonThreads;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -29,7 +30,7 @@ public class DrainContract {
   private static final String OUTCOME = "drain-contract.outcome";
 
   /** Runs until it is interrupted. */
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void work(Election election, CountDownLatch started) {
     long ledAt = System.nanoTime();
     started.countDown();

@@ -2,6 +2,7 @@ package io.election.layers;
 
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.WaitAtMost;
 import java.util.concurrent.CompletionStage;
 
@@ -42,6 +43,6 @@ public abstract class ExclusiveWork {
     work.run();
   }
 
-  @LeaderOnly("audit")
+  @LeaderOnly(value = "audit", onFollower = OnFollower.SKIP)
   public void ofLeader() {}
 }

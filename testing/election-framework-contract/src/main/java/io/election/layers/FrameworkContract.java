@@ -35,6 +35,9 @@ public abstract class FrameworkContract {
   /** Returns the bean of this type, as the application would inject it. */
   protected abstract <T> T bean(Class<T> type);
 
+  /** Sends an event to its observers on this thread. */
+  protected abstract void publish(ContractWork.Sale sale);
+
   /** Whether the framework's health check {@code election} is up. */
   protected abstract boolean isHealthy();
 
@@ -67,6 +70,18 @@ public abstract class FrameworkContract {
   }
 
   @Test
+  public void observerNeedsNoAnswerAndOnlyTheLeaderRunsIt() {
+    List<String> log = follow();
+
+    publish(new ContractWork.Sale());
+    assertThat(log).isEmpty();
+
+    election().grant();
+    publish(new ContractWork.Sale());
+    assertThat(log).containsExactly("sale");
+  }
+
+  @Test
   public void followerFailsIfItIsToldToAndNamesMethodAndLeader() {
     follow();
 
@@ -87,6 +102,7 @@ public abstract class FrameworkContract {
     work().stage();
     assertThat(work().value()).isEqualTo(42);
     assertThat(work().stageOfValue().toCompletableFuture()).isCompletedWithValue("value");
+    assertThat(work().prices()).containsExactly("price");
     election().revoke();
     work().plain();
 

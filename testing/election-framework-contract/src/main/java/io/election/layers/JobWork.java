@@ -2,6 +2,7 @@ package io.election.layers;
 
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public abstract class JobWork {
     next.set(work);
   }
 
-  @LeaderOnly(SECOND)
+  @LeaderOnly(value = SECOND, onFollower = OnFollower.SKIP)
   public void inner(List<LeaderCall> seen) {
     seen.add(LeaderCall.current());
   }

@@ -3,13 +3,14 @@ package io.election.layers;
 import io.election.api.Exclusive;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LockKey;
 
 /** The guarded methods of {@link KitContract}. Each framework makes a bean of a subclass. */
 public class KitWork {
 
   /** Runs work on the leader of the default election. */
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   public void lead(Runnable work) {
     work.run();
   }

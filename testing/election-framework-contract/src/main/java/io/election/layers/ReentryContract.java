@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public class ReentryContract {
   /** The name of the election. */
   public static final String NAME = "billing";
 
-  @LeaderOnly(NAME)
+  @LeaderOnly(value = NAME, onFollower = OnFollower.SKIP)
   public void work(List<String> log) {
     log.add("work");
   }

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A bean of {@link FrameworkContract} whose class is annotated. */
 @Singleton
-@LeaderOnly
+@LeaderOnly(onFollower = OnFollower.SKIP)
 public class WholeClassWork {
 
   public void covered(List<String> log) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.election.api.Election;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.jdbc.JdbcFences;
 import io.election.test.FakeElection;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -47,14 +48,14 @@ class QuarkusFenceTest {
       return new FakeElection();
     }
 
-    @LeaderOnly("ledger")
+    @LeaderOnly(value = "ledger", onFollower = OnFollower.SKIP)
     @Fenced
     @Transactional
     void fenced(Runnable work) {
       work.run();
     }
 
-    @LeaderOnly("ledger")
+    @LeaderOnly(value = "ledger", onFollower = OnFollower.SKIP)
     @Transactional(Transactional.TxType.REQUIRES_NEW)
     void unfenced(Runnable work) {
       work.run();

@@ -5,6 +5,7 @@ import static io.election.api.internal.results.LateResults.LAZY_TYPES;
 import static io.election.api.internal.results.LateResults.PUBLISHERS;
 
 import io.election.api.Exclusive;
+import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.internal.GuardAnnotation;
@@ -54,11 +55,6 @@ public final class LeaderOnlyRules {
   /** Returns whether the work of a result of this type begins with a subscription. */
   public static boolean isPublisher(Class<?> returned) {
     return isAny(returned, PUBLISHERS);
-  }
-
-  /** Returns whether a result of this type may begin its work after the call has ended. */
-  public boolean escapesCall(Class<?> returned) {
-    return !covers(returned.getName()) && isAny(returned, LAZY_TYPES);
   }
 
   /** Returns the type of the result, or of a part of it, that may work after the call. */
@@ -120,7 +116,8 @@ public final class LeaderOnlyRules {
     return type.equals("void") || (covers(type) && argument.equals(Void.class.getName()));
   }
 
-  private boolean canBeSkipped(Method method) {
+  /** The same for a loaded method. */
+  public boolean canBeSkipped(Method method) {
     String argument =
         method.getGenericReturnType() instanceof ParameterizedType generic
             ? generic.getActualTypeArguments()[0].getTypeName()
@@ -174,7 +171,7 @@ public final class LeaderOnlyRules {
           "it returns a "
               + latePart(method).orElseThrow().getSimpleName()
               + ", whose steps would run after the call and without the lock; do the work inside the method, and return its result, such as a List, or move @Exclusive to a method of another bean that those steps call");
-    } else if (guard.onFollower() == OnFollower.SKIP && !canBeSkipped(method)) {
+    } else if (guard.skips() && !canBeSkipped(method)) {
       return Optional.of(
           "it returns "
               + method.getGenericReturnType().getTypeName()
@@ -210,9 +207,49 @@ public final class LeaderOnlyRules {
     if (unreachable.isPresent()) {
       return Optional.of(refusal(bean, method, unreachable.get()));
     }
-    return onFollower == OnFollower.SKIP && !canBeSkipped(method)
+    return onFollower != OnFollower.THROW && !canBeSkipped(method)
         ? Optional.of(cannotBeSkipped(name, method.getGenericReturnType().getTypeName()))
+        : problemOfLazyResult(bean, method);
+  }
+
+  /**
+   * Refuses a job or a fenced method whose result begins its work after the call. Any other method
+   * may return one, such as a leader's stream of events.
+   */
+  public Optional<String> problemOfLazyResult(Class<?> bean, Method method) {
+    Class<?> returned = method.getReturnType();
+    if (covers(returned.getName()) || !isAny(returned, LAZY_TYPES)) {
+      return Optional.empty();
+    }
+    boolean isFenced = GuardAnnotation.isOnMethod(Fenced.class::equals, bean, method);
+    return isFenced || FrameworkMethods.isScheduled(bean, method)
+        ? Optional.of(
+            refusal(
+                bean,
+                method,
+                "it returns a "
+                    + returned.getSimpleName()
+                    + ", whose steps would run after the call and outside its "
+                    + (isFenced ? "fence" : "job's run")
+                    + "; do the work inside the method, and return its result, such as a List"))
         : Optional.empty();
+  }
+
+  /**
+   * Refuses a method that does not state its answer, although only the application calls it. A
+   * framework leaves out the further methods that it knows to be timers or listeners.
+   */
+  public Optional<String> problemOfDefault(Class<?> bean, Method method, OnFollower onFollower) {
+    if (onFollower != OnFollower.UNSTATED || FrameworkMethods.includes(bean, method)) {
+      return Optional.empty();
+    }
+    String name = describe(bean, method);
+    return Optional.of(
+        canBeSkipped(method)
+            ? refusal(
+                name,
+                "it does not say what a follower does with a call; write onFollower = THROW if a request, a listener or a job calls it, or onFollower = SKIP if each replica makes the call")
+            : cannotBeSkipped(name, method.getGenericReturnType().getTypeName()));
   }
 
   /** Says why no proxy or subclass can intercept a method with these {@link Modifier} flags. */

@@ -6,11 +6,10 @@ import io.election.api.log.QueuedLogger;
 import io.election.framework.internal.GuardAnnotation;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +22,6 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -31,8 +29,9 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds an unguarded listener's call of a method that a follower skips, after which the broker
- * would count the message as handled. It reads the listener's own code: the method, those of its
- * class that it calls, and their lambdas and anonymous classes. A written {@code SKIP} is accepted.
+ * would count the message as handled. It reads the listener, the methods of unguarded beans that it
+ * calls, and their lambdas and anonymous classes. An event that this code makes and publishes
+ * counts as a call of its observers. A written {@code SKIP} is accepted.
  */
 public final class ListenerCalls {
 
@@ -43,24 +42,40 @@ public final class ListenerCalls {
   /**
    * A guarded method of a bean class.
    *
-   * @param skips whether it is {@link LeaderOnly}, and a follower really skips it
+   * @param skips whether it is {@link LeaderOnly}, and a follower skips it without being told to
    */
   public record Callee(Class<?> bean, Method method, boolean skips) {
 
     /** Takes the answer that a follower really gives. */
-    public static Callee of(Class<?> bean, Method method, boolean isExclusive, OnFollower answer) {
-      return new Callee(bean, method, !isExclusive && answer == OnFollower.SKIP);
+    public static Callee of(Class<?> bean, Method method, OnFollower answer) {
+      return new Callee(bean, method, answer == OnFollower.UNSTATED);
     }
   }
 
-  private record Call(String owner, String name, String descriptor, boolean isVirtual) {}
+  private record Call(String owner, String name, String descriptor, boolean isVirtual) {
+
+    boolean publishes() {
+      return name.equals("publishEvent")
+          || (owner.equals("jakarta/enterprise/event/Event") && name.startsWith("fire"));
+    }
+
+    Type result() {
+      return name.equals("<init>") ? Type.getObjectType(owner) : Type.getReturnType(descriptor);
+    }
+  }
+
+  /** A call in the code of a bean class. */
+  private record Step(Class<?> bean, Call call) {}
 
   private final List<Callee> guarded;
+  private final Collection<Class<?>> beans;
+  private final Map<String, List<Class<?>>> beansByType = new HashMap<>();
   private final Map<String, Optional<ClassNode>> files = new HashMap<>();
 
-  /** Takes the guarded methods of all beans. */
-  public ListenerCalls(List<Callee> guarded) {
+  /** Takes the guarded methods and the classes of all beans. */
+  public ListenerCalls(List<Callee> guarded, Collection<Class<?>> beans) {
     this.guarded = List.copyOf(guarded);
+    this.beans = List.copyOf(beans);
   }
 
   /** Returns false if no listener can have such a call. */
@@ -73,10 +88,12 @@ public final class ListenerCalls {
     Call entry = new Call(name(bean), listener.getName(), Type.getMethodDescriptor(listener), true);
     List<Callee> reached = new ArrayList<>();
     if (callees(bean, entry).isEmpty()) {
-      follow(bean, entry, new HashSet<>(), reached);
+      Set<Step> steps = new HashSet<>();
+      follow(bean, entry, steps, reached);
+      reached.addAll(observers(listener, steps.stream().map(Step::call).toList()));
     }
     return reached.stream()
-        .filter(callee -> callee.skips() && !hasWrittenAnswer(callee))
+        .filter(Callee::skips)
         .findFirst()
         .map(
             callee ->
@@ -86,19 +103,51 @@ public final class ListenerCalls {
                     + ", which they skip; make that method @Exclusive, or write its onFollower = SKIP if the skip is intended, or let only the leader consume (in Spring with a @LeaderOnly listener, otherwise inside Election.runAsLeader), or add @ReceivesBroadcast to the listener if each replica gets its own copy");
   }
 
-  private void follow(Class<?> bean, Call call, Set<Call> seen, List<Callee> reached) {
-    if (!seen.add(call)) {
+  private void follow(Class<?> bean, Call call, Set<Step> seen, List<Callee> reached) {
+    if (!seen.add(new Step(bean, call))) {
       return;
     }
     List<Callee> callees = callees(bean, call);
     reached.addAll(callees);
-    if (callees.isEmpty()) {
-      ownCode(bean, call)
-          .flatMap(code -> Stream.of(code.instructions.toArray()))
-          .flatMap(ListenerCalls::calls)
-          .toList()
-          .forEach(next -> follow(bean, next, seen, reached));
+    if (!callees.isEmpty()) {
+      return;
     }
+    List<MethodNode> own = ownCode(bean, call).toList();
+    own.stream()
+        .flatMap(code -> Stream.of(code.instructions.toArray()))
+        .flatMap(ListenerCalls::calls)
+        .toList()
+        .forEach(next -> follow(bean, next, seen, reached));
+    if (own.isEmpty() && call.isVirtual()) {
+      beansOf(call.owner()).forEach(other -> follow(other, call, seen, reached));
+    }
+  }
+
+  private List<Class<?>> beansOf(String owner) {
+    if (beansByType.isEmpty()) {
+      for (Class<?> bean : beans) {
+        MessageRules.supertypes(bean)
+            .filter(type -> !isGeneral(type))
+            .forEach(
+                type -> beansByType.computeIfAbsent(name(type), _ -> new ArrayList<>()).add(bean));
+      }
+    }
+    return beansByType.getOrDefault(owner, List.of());
+  }
+
+  /** If the calls publish events, returns the observers of the message and of what they make. */
+  private List<Callee> observers(Method listener, List<Call> calls) {
+    if (calls.stream().noneMatch(Call::publishes)) {
+      return List.of();
+    }
+    Set<Type> events = new HashSet<>(List.of(Type.getArgumentTypes(listener)));
+    calls.forEach(call -> events.add(call.result()));
+    return guarded.stream()
+        .filter(
+            callee ->
+                FrameworkMethods.events(callee.bean(), callee.method())
+                    .anyMatch(event -> !isGeneral(event) && events.contains(Type.getType(event))))
+        .toList();
   }
 
   private static Stream<Call> calls(AbstractInsnNode instruction) {
@@ -125,7 +174,7 @@ public final class ListenerCalls {
         : Stream.empty();
   }
 
-  /** Returns the code that a call runs, if it belongs to the listener's class. */
+  /** Returns the code that a call runs, if it belongs to the bean's class. */
   private Stream<MethodNode> ownCode(Class<?> bean, Call call) {
     List<Class<?>> types = MessageRules.supertypes(bean).filter(type -> !isGeneral(type)).toList();
     Optional<Class<?>> owner =
@@ -151,7 +200,7 @@ public final class ListenerCalls {
         .filter(code -> code.name.equals(call.name()) && code.desc.equals(call.descriptor()));
   }
 
-  /** A call that names one of the listener's own classes goes to no other bean. */
+  /** A call that names one of the caller's own classes goes to no other bean. */
   private List<Callee> callees(Class<?> bean, Call call) {
     boolean isOwn =
         MessageRules.supertypes(bean)
@@ -188,45 +237,6 @@ public final class ListenerCalls {
         Stream.of(callee.method()),
         MessageRules.supertypes(callee.bean())
             .flatMap(type -> GuardAnnotation.versions(callee.method(), type)));
-  }
-
-  /** Reflection cannot tell a written value from the default, but the class file can. */
-  private boolean hasWrittenAnswer(Callee callee) {
-    return Stream.<AnnotatedElement>concat(versions(callee), MessageRules.supertypes(callee.bean()))
-        .flatMap(element -> pathToGuard(element, new HashSet<>()).stream())
-        .findFirst()
-        .orElse(List.of())
-        .stream()
-        .flatMap(this::writtenAnnotations)
-        .anyMatch(written -> written.values != null && written.values.contains("onFollower"));
-  }
-
-  /** Returns the element, and the annotation types that lead from it to {@link LeaderOnly}. */
-  private static Optional<List<AnnotatedElement>> pathToGuard(
-      AnnotatedElement element, Set<Class<?>> seen) {
-    if (element.getDeclaredAnnotation(LeaderOnly.class) != null) {
-      return Optional.of(List.of(element));
-    }
-    return Stream.of(element.getDeclaredAnnotations())
-        .map(Annotation::annotationType)
-        .filter(seen::add)
-        .flatMap(type -> pathToGuard(type, seen).stream())
-        .findFirst()
-        .map(rest -> Stream.concat(Stream.of(element), rest.stream()).toList());
-  }
-
-  private Stream<AnnotationNode> writtenAnnotations(AnnotatedElement element) {
-    if (element instanceof Method method) {
-      return code(
-              method.getDeclaringClass(),
-              new Call("", method.getName(), Type.getMethodDescriptor(method), false))
-          .flatMap(code -> Stream.ofNullable(code.visibleAnnotations))
-          .flatMap(List::stream);
-    }
-    Class<?> type = (Class<?>) element;
-    return file(type, name(type)).stream()
-        .flatMap(file -> Stream.ofNullable(file.visibleAnnotations))
-        .flatMap(List::stream);
   }
 
   private Optional<ClassNode> file(Class<?> neighbour, String name) {

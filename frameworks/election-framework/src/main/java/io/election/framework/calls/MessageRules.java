@@ -1,7 +1,6 @@
 package io.election.framework.calls;
 
 import io.election.api.Exclusive;
-import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
 import io.election.framework.internal.GuardAnnotation;
 import java.lang.annotation.Annotation;
@@ -33,13 +32,15 @@ public final class MessageRules {
   private static final Pattern IN_PROCESS_ENDPOINT =
       Pattern.compile("(direct|seda|disruptor|timer|scheduler|quartz|cron):.*");
   private static final String MESSAGE_DRIVEN = "jakarta.ejb.MessageDriven";
+  private static final String CAMEL_CONSUME = "org.apache.camel.Consume";
+  private static final String CONSUME_EVENT = "io.quarkus.vertx.ConsumeEvent";
   private static final String MESSAGING = "org.eclipse.microprofile.reactive.messaging.";
 
   private MessageRules() {}
 
   /** Returns whether a guard is refused on a consumer. A skip would acknowledge the message. */
   public static boolean isRefused(GuardAnnotation guard) {
-    return guard.isExclusive() || guard.onFollower() == OnFollower.SKIP;
+    return guard.isExclusive() || guard.skips();
   }
 
   /** Returns the line that refuses a listener under the name of a lock. */
@@ -72,13 +73,21 @@ public final class MessageRules {
 
   /** Returns whether it implements a broker's listener interface, or consumes a Camel endpoint. */
   public static boolean isListener(Class<?> bean, Method method) {
-    return values(method, "org.apache.camel.Consume", "value")
+    return values(method, CAMEL_CONSUME, "value")
             .anyMatch(IN_PROCESS_ENDPOINT.asMatchPredicate().negate())
         || (!method.isDefault()
             && List.of("onMessage", "onMessageBatch", "received").contains(method.getName())
             && supertypes(bean)
                 .map(Class::getName)
                 .anyMatch(LISTENER_INTERFACE.asMatchPredicate()));
+  }
+
+  /** Returns whether the method receives messages of any kind, also local ones and broadcasts. */
+  static boolean isConsumer(Class<?> bean, Method method) {
+    return method.isAnnotationPresent(ReceivesBroadcast.class)
+        || (isMessageDriven(bean) ? isOfListenerInterface(bean, method) : isListener(bean, method))
+        || Stream.of(MESSAGING + "Incoming", CONSUME_EVENT, CAMEL_CONSUME)
+            .anyMatch(name -> annotations(method, name).findAny().isPresent());
   }
 
   /** Returns whether a resource adapter delivers to this class. */
@@ -142,7 +151,7 @@ public final class MessageRules {
     return isMessageDriven(bean)
         ? isOfListenerInterface(bean, method) && !hasOwnSubscription(bean)
         : isListener(bean, method)
-            || values(method, "io.quarkus.vertx.ConsumeEvent", "local").anyMatch("false"::equals)
+            || values(method, CONSUME_EVENT, "local").anyMatch("false"::equals)
             || readsConnector(method, beans, keys, new HashSet<>());
   }
 

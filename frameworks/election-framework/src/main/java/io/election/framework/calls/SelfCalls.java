@@ -11,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.tree.ClassNode;
@@ -37,7 +39,7 @@ import org.objectweb.asm.tree.MethodNode;
  * found.
  *
  * <p>A call on a plain {@code this} is refused, and so is any other call that surely bypasses a
- * lock. The rest gets a warning, since the program may be right.
+ * guard. The rest gets a warning, since the program may be right.
  */
 public final class SelfCalls {
 
@@ -45,6 +47,8 @@ public final class SelfCalls {
   private static final int BRIDGE = 0x40;
   private static final int SYNTHETIC = 0x1000;
   private static final Set<String> LOCKING = Set.of("runExclusively", "callExclusively");
+  private static final Pattern ELECTION_TYPE =
+      Pattern.compile("io/election/api/(Elections?|LeaderScheduler|LeaderCall)\\b");
 
   /** The container's call of a method. */
   private static final Call ENTRY =
@@ -106,6 +110,9 @@ public final class SelfCalls {
 
   /** Whether the code takes a lock without an annotation, so that a lambda may hold it. */
   private boolean locksInCode;
+
+  /** Whether the code may find out by itself that this replica leads. */
+  private boolean knowsElection;
 
   private SelfCalls(Class<?> bean, Map<Method, String> elections, Predicate<Method> isFenced) {
     this.types = hierarchy(bean);
@@ -215,6 +222,8 @@ public final class SelfCalls {
       }
       ClassNode file = ClassFile.parse(bytes);
       locksInCode |= ClassFile.refersTo(file, LOCKING);
+      // A class file has the name of each type that it uses as plain text.
+      knowsElection |= ELECTION_TYPE.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find();
       return List.copyOf(reader.apply(file));
     } catch (IOException | RuntimeException unreadable) {
       LOG.log(
@@ -262,10 +271,10 @@ public final class SelfCalls {
                 + " calls it on the same object, past the proxy, so it would run without the lock of its key; move the method to another bean");
       }
     } else if (!hasElection(entry, use)) {
-      boolean mayHoldLock = isCalled(entry, use) || (locksInCode && mayBeTask(entry, call));
+      boolean mayBeGuarded = isCalled(entry, use) || (locksInCode && mayBeTask(entry, call));
       report(
           use,
-          call.isPlain() || (use.isExclusive() && call.isAlwaysOnBean() && !mayHoldLock),
+          call.isPlain() || (surelyBypasses(use, call) && !mayBeGuarded),
           caller
               + " calls it on the same object, past the proxy, so it would run "
               + (use.isExclusive() ? "without the lock; " : "on every replica; ")
@@ -278,7 +287,7 @@ public final class SelfCalls {
           caller
               + " calls it on the same object in a lambda or an inner class, past the proxy, so it could run later or on another thread without the lock; call it in a plain loop, or move the method to another bean");
     } else if (ofEntry != null && use.isFenced() && !ofEntry.isFenced()) {
-      (call.isPlain() || (use.isExclusive() && call.isAlwaysOnBean()) ? problems : warnings)
+      (call.isPlain() || surelyBypasses(use, call) ? problems : warnings)
           .putIfAbsent(
               use,
               use.description()
@@ -286,6 +295,10 @@ public final class SelfCalls {
                   + ofEntry.description()
                   + " calls it on the same object, past the proxy; add @Fenced to the caller");
     }
+  }
+
+  private boolean surelyBypasses(Use use, Call call) {
+    return call.isAlwaysOnBean() && (use.isExclusive() || !knowsElection);
   }
 
   private boolean isOwnCall(String entry, Call call) {

@@ -43,6 +43,11 @@ public record GuardAnnotation(String name, OnFollower onFollower, boolean isExcl
         : Optional.empty();
   }
 
+  /** Returns whether a follower, or a busy lock, may skip a call. */
+  public boolean skips() {
+    return onFollower != OnFollower.THROW;
+  }
+
   /** Returns the same guard with its name expanded. */
   public GuardAnnotation withName(String expanded) {
     return new GuardAnnotation(expanded, onFollower, isExclusive);
@@ -62,6 +67,14 @@ public record GuardAnnotation(String name, OnFollower onFollower, boolean isExcl
     return supertypes(bean)
         .flatMap(type -> Stream.<AnnotatedElement>concat(Stream.of(type), versions(method, type)))
         .anyMatch(element -> carries(element, kind, seen));
+  }
+
+  /** The same without the annotations of types. */
+  public static boolean isOnMethod(Predicate<Class<?>> kind, Class<?> bean, Method method) {
+    Set<Class<?>> seen = new HashSet<>();
+    return supertypes(bean)
+        .flatMap(type -> versions(method, type))
+        .anyMatch(version -> carries(version, kind, seen));
   }
 
   /**

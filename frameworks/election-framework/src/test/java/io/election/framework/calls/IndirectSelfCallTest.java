@@ -2,10 +2,15 @@ package io.election.framework.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Election;
+import io.election.api.ElectionEvent;
 import io.election.api.Elections;
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.LeaderScheduler;
 import io.election.fixtures.LogLines;
 import io.election.framework.internal.GuardAnnotation;
 import java.lang.reflect.Method;
@@ -13,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -277,12 +281,54 @@ class IndirectSelfCallTest {
   }
 
   static class OfALeader {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.THROW)
     public void sell() {}
 
     public void order() {
       var self = this;
       self.sell();
+    }
+  }
+
+  static class BesideAnEvent extends OfALeader {
+    public void hear(ElectionEvent event) {}
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {OfALeader.class, BesideAnEvent.class})
+  void aCallThatSurelyRunsOnEveryReplicaIsRefused(Class<?> bean) {
+    assertThat(findings(bean))
+        .singleElement()
+        .asString()
+        .contains("sell() cannot be @LeaderOnly: order() calls it", "on every replica");
+  }
+
+  static class AfterAskingWhoLeads extends OfALeader {
+    boolean leads(Election election) {
+      return election.isLeader();
+    }
+  }
+
+  static class InheritsItsElection extends AfterAskingWhoLeads {}
+
+  static class WithNamedElections extends OfALeader {
+    void enter(Elections elections) {}
+  }
+
+  static class InJobInCode extends OfALeader {
+    void schedule(LeaderScheduler scheduler) {}
+  }
+
+  static class InsideACall extends OfALeader {
+    boolean isInCall() {
+      return LeaderCall.find().isPresent();
+    }
+  }
+
+  static class HelperOfALeader extends OfALeader {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    public void restock() {
+      order();
     }
   }
 
@@ -299,7 +345,12 @@ class IndirectSelfCallTest {
         InExclusiveTask.class,
         HelperOfExclusiveTask.class,
         InExclusiveTaskOfInnerClass.class,
-        OfALeader.class
+        AfterAskingWhoLeads.class,
+        InheritsItsElection.class,
+        WithNamedElections.class,
+        InJobInCode.class,
+        InsideACall.class,
+        HelperOfALeader.class
       })
   void anyOtherCallGetsAWarning(Class<?> bean) {
     assertThat(findings(bean))
@@ -320,9 +371,21 @@ class IndirectSelfCallTest {
     }
   }
 
-  @Test
-  void aCallThatSurelyBypassesTheFenceOfALockIsRefused() throws Exception {
-    Class<?> bean = PastAFence.class;
+  static class PastTheFenceOfALeader {
+    @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
+    @Fenced
+    public void sell() {}
+
+    @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
+    public void order() {
+      var self = this;
+      self.sell();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {PastAFence.class, PastTheFenceOfALeader.class})
+  void aCallThatSurelyBypassesAFenceIsRefused(Class<?> bean) throws Exception {
     Map<Method, String> guarded =
         Map.of(bean.getMethod("sell"), "stock", bean.getMethod("order"), "stock");
 

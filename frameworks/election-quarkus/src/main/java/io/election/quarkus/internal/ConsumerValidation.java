@@ -94,7 +94,9 @@ public class ConsumerValidation implements BuildCompatibleExtension {
                 (method, guard) -> problem(bean, method, guard).ifPresent(messages::error)));
     guarded.forEach((bean, methods) -> problems(bean, methods).forEach(messages::error));
     MessageRules.skippedCalls(
-            new ListenerCalls(callees()), guarded.keySet(), ConsumerValidation::written)
+            new ListenerCalls(callees(), guarded.keySet()),
+            guarded.keySet(),
+            ConsumerValidation::written)
         .forEach(messages::error);
   }
 
@@ -109,7 +111,6 @@ public class ConsumerValidation implements BuildCompatibleExtension {
                         Callee.of(
                             bean,
                             method,
-                            guard.isExclusive(),
                             BuildRules.GUARDED.ofScheduled(method, guard.onFollower())))));
     return callees;
   }
@@ -139,11 +140,21 @@ public class ConsumerValidation implements BuildCompatibleExtension {
     return BuildRules.GUARDED
         .problemOfLock(bean, method, guard)
         .or(() -> LockRules.severalLocks(bean, method))
+        .or(() -> BuildRules.GUARDED.problemOfLazyResult(bean, method))
         .or(
             () ->
                 MessageRules.isRefused(guard)
                     ? MessageRules.problem(
                         bean, method, guarded.keySet(), ConsumerValidation::written)
-                    : Optional.empty());
+                    : Optional.empty())
+        .or(() -> problemOfDefault(bean, method, guard));
+  }
+
+  /** The extension itself refuses a result that cannot be skipped. */
+  private static Optional<String> problemOfDefault(
+      Class<?> bean, Method method, GuardAnnotation guard) {
+    return BuildRules.GUARDED
+        .problemOfDefault(bean, method, guard.onFollower())
+        .filter(_ -> BuildRules.GUARDED.canBeSkipped(method) || !BuildRules.hasExtension());
   }
 }

@@ -56,7 +56,7 @@ public abstract sealed class GuardedMethod permits LeaderGuard, LockGuard {
     this.election = election;
     this.returned = method.getReturnType();
     this.returnsStage = declared.rules().isStage(returned);
-    this.isSkipped = declared.onFollower() == OnFollower.SKIP;
+    this.isSkipped = declared.onFollower() != OnFollower.THROW;
     this.absence = absence;
     this.around = around;
   }

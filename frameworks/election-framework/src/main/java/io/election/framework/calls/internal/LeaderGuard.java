@@ -28,8 +28,6 @@ public final class LeaderGuard extends GuardedMethod {
 
   private final AtomicBoolean hasSkipped;
   private final AtomicBoolean hasSkippedBesideRun;
-  private final AtomicBoolean hasWarnedOfResult;
-  private final String lazyResult;
   private final JobTurns turns;
   private final Supplier<Optional<ScheduledJob>> job;
 
@@ -43,8 +41,6 @@ public final class LeaderGuard extends GuardedMethod {
     super(declared, election, absence, around);
     this.hasSkipped = new AtomicBoolean();
     this.hasSkippedBesideRun = new AtomicBoolean();
-    this.hasWarnedOfResult = new AtomicBoolean();
-    this.lazyResult = declared.rules().escapesCall(returned) ? returned.getSimpleName() : "";
     this.turns = turns;
     this.job = Optional::empty;
   }
@@ -53,8 +49,6 @@ public final class LeaderGuard extends GuardedMethod {
     super(same);
     this.hasSkipped = same.hasSkipped;
     this.hasSkippedBesideRun = same.hasSkippedBesideRun;
-    this.hasWarnedOfResult = same.hasWarnedOfResult;
-    this.lazyResult = same.lazyResult;
     this.turns = same.turns;
     this.job = job;
   }
@@ -117,23 +111,10 @@ public final class LeaderGuard extends GuardedMethod {
 
   private GuardedCall begin() {
     GuardedCall call = GuardedCall.begin(election, description);
-    if (call.leads()) {
-      warnOfResult();
-    } else if (isSkipped && CallDenial.skips(call)) {
+    if (!call.leads() && isSkipped && CallDenial.skips(call)) {
       logSkip();
     }
     return call;
-  }
-
-  private void warnOfResult() {
-    if (!lazyResult.isEmpty() && !hasWarnedOfResult.getAndSet(true)) {
-      LOG.log(
-          Level.WARNING,
-          description
-              + " returns a "
-              + lazyResult
-              + ", whose steps run after the call and without the leader's lease; do the work inside the method, and return its result, such as a List");
-    }
   }
 
   private void logSkip() {

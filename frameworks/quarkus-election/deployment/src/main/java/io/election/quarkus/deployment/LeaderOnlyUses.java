@@ -129,7 +129,7 @@ final class LeaderOnlyUses {
   private static boolean isSkipped(AnnotationInstance binding) {
     AnnotationValue onFollower = binding.value("onFollower");
     return !LeaderOnlyGuard.isExclusive(binding)
-        && (onFollower == null || onFollower.asEnum().equals(OnFollower.SKIP.name()));
+        && (onFollower == null || !onFollower.asEnum().equals(OnFollower.THROW.name()));
   }
 
   private static boolean canBeSkipped(Type returned) {

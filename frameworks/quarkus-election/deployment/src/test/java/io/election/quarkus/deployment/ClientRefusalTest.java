@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionControl;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.quarkus.test.ProdBuildResults;
 import io.quarkus.test.ProdModeTestResults;
 import io.quarkus.test.QuarkusProdModeTest;
@@ -38,7 +39,7 @@ class ClientRefusalTest {
 
     @Inject ElectionControl control;
 
-    @LeaderOnly("report-${region}")
+    @LeaderOnly(value = "report-${region}", onFollower = OnFollower.SKIP)
     void report() {}
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
+import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
 import io.quarkus.vertx.ConsumeEvent;
 import jakarta.enterprise.inject.Stereotype;
@@ -101,6 +102,7 @@ class ConsumerRefusalTest {
       own();
     }
 
+    @Scheduled(every = "1h")
     @LeaderOnly
     void own() {}
 

@@ -7,6 +7,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
@@ -110,7 +111,7 @@ class FailedStartTest {
     }
 
     /** Gives an early release a second to happen. */
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void export() {
       begun.countDown();
       try {

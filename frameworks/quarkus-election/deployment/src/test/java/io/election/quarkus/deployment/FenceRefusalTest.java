@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.mutiny.Uni;
@@ -28,13 +29,13 @@ class FenceRefusalTest {
   @Singleton
   @Unremovable
   static class Ledger {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     <T> Uni<Void> write(int count, T[] values, List<String> names) {
       return Uni.createFrom().voidItem();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     Uni<Void> erase() {
       return Uni.createFrom().voidItem();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.QuarkusUnitTest;
 import jakarta.enterprise.inject.Stereotype;
@@ -51,7 +52,7 @@ class FenceWithoutTransactionTest {
 
   @Singleton
   @Unremovable
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Inheriting extends Base {
     @Fenced
     void ofClass() {}
@@ -64,7 +65,7 @@ class FenceWithoutTransactionTest {
   @Singleton
   @Unremovable
   @Service
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   static class Stereotyped {
     @Fenced
     void ofStereotype() {}
@@ -73,11 +74,11 @@ class FenceWithoutTransactionTest {
   @Singleton
   @Unremovable
   static class Plain {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced
     void plain() {}
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     @Fenced(innerTransactions = true)
     void inner() {}
   }

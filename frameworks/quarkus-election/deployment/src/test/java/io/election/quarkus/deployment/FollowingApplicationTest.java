@@ -67,7 +67,7 @@ class FollowingApplicationTest {
   }
 
   @ApplicationScoped
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   @Stereotype
   @Retention(RetentionPolicy.RUNTIME)
   @interface LeadersJob {}

@@ -8,6 +8,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Leader;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipAcquired;
 import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
@@ -67,7 +68,7 @@ class IdleReplicaTest {
     @LeaderOnly("reports")
     void reports() {}
 
-    @LeaderOnly("called")
+    @LeaderOnly(value = "called", onFollower = OnFollower.SKIP)
     void called() {}
 
     void acquired(@Observes @Named("observed") LeadershipAcquired event) {}
@@ -76,7 +77,7 @@ class IdleReplicaTest {
   @Singleton
   @IfBuildProfile("worker")
   static class OfWorkers {
-    @LeaderOnly("absent")
+    @LeaderOnly(value = "absent", onFollower = OnFollower.SKIP)
     void work() {}
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipAcquired;
 import io.election.fixtures.servers.Ports;
 import io.quarkus.builder.Version;
@@ -73,7 +74,7 @@ class LastingUsesTest {
 
     void observe(@Observes @Named("mail") LeadershipAcquired acquired) {}
 
-    @LeaderOnly("report")
+    @LeaderOnly(value = "report", onFollower = OnFollower.SKIP)
     void audit() {}
   }
 

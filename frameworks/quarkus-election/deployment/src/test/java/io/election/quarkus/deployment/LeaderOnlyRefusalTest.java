@@ -98,10 +98,10 @@ class LeaderOnlyRefusalTest {
 
   @Singleton
   static class Fine {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void sweep() {}
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     Uni<Void> later() {
       return Uni.createFrom().voidItem();
     }
@@ -141,7 +141,7 @@ class LeaderOnlyRefusalTest {
     }
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   abstract static class ForTheLeader {
     void sweep() {}
 
@@ -158,7 +158,7 @@ class LeaderOnlyRefusalTest {
   }
 
   @Stereotype
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.SKIP)
   @ApplicationScoped
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.TYPE)
@@ -197,7 +197,7 @@ class LeaderOnlyRefusalTest {
 
   @Singleton
   static class Stationary {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     static void sweep() {}
   }
 

@@ -3,6 +3,7 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.layers.ExclusiveContract;
 import io.quarkus.test.QuarkusUnitTest;
 import jakarta.inject.Singleton;
@@ -23,7 +24,7 @@ class OnDemandRefusalTest {
 
   @Singleton
   static class Stock {
-    @LeaderOnly("stock")
+    @LeaderOnly(value = "stock", onFollower = OnFollower.SKIP)
     void sell() {}
   }
 

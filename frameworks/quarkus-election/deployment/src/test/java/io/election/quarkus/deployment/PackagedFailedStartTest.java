@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipLost;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
@@ -81,7 +82,7 @@ class PackagedFailedStartTest {
     }
 
     /** Runs until the test types a line. */
-    @LeaderOnly("${shop:shop}")
+    @LeaderOnly(value = "${shop:shop}", onFollower = OnFollower.SKIP)
     void export() {
       begun.complete(true);
       try {

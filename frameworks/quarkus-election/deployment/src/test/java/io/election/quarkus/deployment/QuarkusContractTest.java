@@ -62,6 +62,11 @@ class QuarkusContractTest extends IntervalJobContract {
       onEvent(event);
     }
 
+    @LeaderOnly
+    void book(@Observes Sale sale) {
+      onSale();
+    }
+
     @Scheduled(cron = "* * * * * ?")
     @LeaderOnly(CRON)
     void cron() {
@@ -102,6 +107,11 @@ class QuarkusContractTest extends IntervalJobContract {
   @Override
   protected <T> T bean(Class<T> type) {
     return Arc.container().select(type).get();
+  }
+
+  @Override
+  protected void publish(ContractWork.Sale sale) {
+    Arc.container().beanManager().getEvent().fire(sale);
   }
 
   @Override

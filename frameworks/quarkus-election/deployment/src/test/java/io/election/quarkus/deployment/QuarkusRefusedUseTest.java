@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LockKey;
 import io.election.layers.RefusedKey;
 import io.election.layers.RefusedLock;
@@ -179,7 +180,7 @@ class QuarkusRefusedUseTest {
     void sweep() {}
   }
 
-  @LeaderOnly
+  @LeaderOnly(onFollower = OnFollower.THROW)
   abstract static class Journal<T> {
     @Fenced(innerTransactions = true)
     void write(T entry) {}

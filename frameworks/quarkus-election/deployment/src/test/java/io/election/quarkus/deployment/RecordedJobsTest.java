@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
@@ -187,7 +188,7 @@ class RecordedJobsTest {
           .chain(this::step);
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     Uni<Void> step() {
       events.add("step in " + LeaderCall.current().job());
       return Uni.createFrom().voidItem();

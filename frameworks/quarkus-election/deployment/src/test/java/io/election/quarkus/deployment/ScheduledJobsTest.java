@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderScheduler;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
@@ -86,7 +87,7 @@ class ScheduledJobsTest {
       guarded();
     }
 
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void guarded() {}
   }
 

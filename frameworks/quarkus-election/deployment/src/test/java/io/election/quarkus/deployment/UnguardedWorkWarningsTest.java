@@ -6,24 +6,21 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.log.LogQueue;
 import io.election.test.FakeElection;
-import io.quarkus.arc.Arc;
-import io.quarkus.arc.ManagedContext;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.mutiny.Multi;
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.List;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A lazy result works, with one warning. Overrides and products that keep their guard start. */
+/**
+ * A leader's stream works without a warning. Overrides and products that keep their guard start.
+ */
 class UnguardedWorkWarningsTest {
 
   @RegisterExtension
@@ -35,11 +32,10 @@ class UnguardedWorkWarningsTest {
               line ->
                   "io.election".equals(line.getLoggerName())
                       && line.getLevel().equals(Level.WARNING))
-          .assertLogRecords(UnguardedWorkWarningsTest::assertWarnings);
+          .assertLogRecords(log -> assertThat(log).isEmpty());
 
   @Inject TestElection election;
   @Inject Sales sales;
-  @Inject Basket basket;
 
   @Singleton
   static class TestElection extends FakeElection {}
@@ -54,7 +50,7 @@ class UnguardedWorkWarningsTest {
 
   @Singleton
   static class Sweeper {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void sweep() {}
   }
 
@@ -62,7 +58,7 @@ class UnguardedWorkWarningsTest {
   @Unremovable
   static class NightSweeper extends Sweeper {
     @Override
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     void sweep() {}
 
     @Produces
@@ -72,35 +68,11 @@ class UnguardedWorkWarningsTest {
     }
   }
 
-  @RequestScoped
-  static class Basket {
-    @LeaderOnly(onFollower = OnFollower.THROW)
-    Multi<Integer> items() {
-      return Multi.createFrom().items(1, 2);
-    }
-  }
-
-  private static void assertWarnings(List<LogRecord> log) {
-    assertThat(log.stream().map(LogRecord::getMessage))
-        .satisfiesExactly(
-            line -> assertThat(line).contains("report() returns a Multi", "the leader's lease"),
-            line -> assertThat(line).contains("Basket.items() returns a Multi"));
-  }
-
   @Test
   void applicationStartsAndItsLazyResultWorks() {
     election.grant();
 
-    for (int call = 0; call < 2; call++) {
-      assertThat(sales.report().subscribe().asIterable()).containsExactly(1, 2);
-    }
-    ManagedContext requests = Arc.container().requestContext();
-    for (int request = 0; request < 2; request++) {
-      // The test itself runs in a request.
-      requests.terminate();
-      requests.activate();
-      assertThat(basket.items().subscribe().asIterable()).containsExactly(1, 2);
-    }
+    assertThat(sales.report().subscribe().asIterable()).containsExactly(1, 2);
     assertThat(LogQueue.shared().flush(Duration.ofMinutes(1))).isTrue();
   }
 }

@@ -1,6 +1,7 @@
 package org.acme;
 
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Leadership;
 import io.election.client.ElectionClient;
 import io.election.framework.calls.SelfCalls;
@@ -14,7 +15,7 @@ public final class BesideOldLibraries {
   private BesideOldLibraries() {}
 
   static class Billing {
-    @LeaderOnly
+    @LeaderOnly(onFollower = OnFollower.SKIP)
     public void send() {}
 
     public void sendNow() {
