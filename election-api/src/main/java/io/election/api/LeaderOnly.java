@@ -25,8 +25,9 @@ import java.lang.annotation.Target;
  * void} or a {@code CompletionStage<Void>}, unless it has {@link OnFollower#THROW}. Quarkus also
  * takes a {@code Uni<Void>}, Jakarta EE a {@code CompletableFuture<Void>}, and Spring Boot that
  * future, a {@code Mono<Void>} or a {@code Flux<Void>}. Other results are refused when the
- * application is built or started. In Spring Boot, a scheduled method may return anything; a direct
- * call of it then throws on a follower.
+ * application is built or started. In Spring Boot, a scheduled method may return a value; a direct
+ * call of it then throws on a follower. No job or {@link Fenced} method may return a result whose
+ * work begins after the call, such as a {@code Stream}.
  *
  * <p>A call inside another call of the same election shares its lease. It is never skipped, and
  * throws {@link NotLeaderException} once that lease has ended, unless a listener is handling a
@@ -75,8 +76,9 @@ public @interface LeaderOnly {
     /** Fails with {@link NotLeaderException}. */
     THROW,
     /**
-     * The default, which acts like {@link #SKIP}. The build or the start refuses it, except on a
-     * scheduled or timeout method, a message consumer, an event listener or an observer.
+     * The default. It acts like {@link #THROW} while an HTTP request is dispatched, and otherwise
+     * like {@link #SKIP}. The build or the start refuses it, except on a scheduled or timeout
+     * method, a message consumer, an event listener or an observer.
      *
      * @since 3.0
      */

@@ -5,27 +5,41 @@ import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Exclusive;
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LockBusyException;
 import io.election.api.NotLeaderException;
+import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -83,6 +97,84 @@ class RefusalStatusTest {
     }
   }
 
+  static class Jobs {
+    static final String NEVER = "0 0 0 29 2 *";
+
+    @Scheduled(cron = NEVER)
+    @LeaderOnly
+    void export() {}
+
+    @Scheduled(cron = NEVER)
+    @LeaderOnly
+    Mono<Void> exportLater() {
+      return Mono.empty();
+    }
+
+    @Scheduled(cron = NEVER)
+    @Async
+    @LeaderOnly
+    void archive() {}
+
+    @Scheduled(cron = NEVER)
+    @LeaderOnly(onFollower = OnFollower.SKIP)
+    void optional() {}
+
+    @EventListener
+    @LeaderOnly
+    void book(String sale) {}
+  }
+
+  @EnableAsync
+  @RestController
+  @Import(Jobs.class)
+  static class Caller {
+    @Autowired Jobs jobs;
+    @Autowired ApplicationEventPublisher events;
+
+    /** An exception would fail the start of this follower. */
+    @EventListener(ApplicationReadyEvent.class)
+    void atStart() {
+      jobs.export();
+      jobs.exportLater().block();
+      jobs.archive();
+    }
+
+    @GetMapping("/job")
+    void job() {
+      jobs.export();
+    }
+
+    @GetMapping("/job-mono")
+    Mono<Void> mono() {
+      return jobs.exportLater();
+    }
+
+    @GetMapping("/job-async")
+    void async() {
+      jobs.archive();
+    }
+
+    @GetMapping("/job-in-callable")
+    Callable<Void> inCallable() {
+      return Executors.callable(jobs::export, null);
+    }
+
+    @GetMapping("/job-after-delay")
+    Mono<Void> afterDelay() {
+      return Mono.delay(Duration.ofMillis(1)).then(jobs.exportLater());
+    }
+
+    @GetMapping("/event")
+    void event() {
+      events.publishEvent("sale");
+    }
+
+    @GetMapping("/optional")
+    void optional() {
+      jobs.optional();
+    }
+  }
+
   @RestControllerAdvice(assignableTypes = Advised.class)
   static class Advice {
     @ExceptionHandler(LockBusyException.class)
@@ -116,7 +208,13 @@ class RefusalStatusTest {
     String needed = ".*\\.(Election|Aop|Jackson|" + ofStack + ")AutoConfiguration";
     context =
         contexts.start(
-            List.of(Contexts.Fake.class, Shop.class, Advised.class, Advice.class, handler),
+            List.of(
+                Contexts.Fake.class,
+                Shop.class,
+                Advised.class,
+                Advice.class,
+                Caller.class,
+                handler),
             ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
                 .filter(name -> !name.matches(needed))
                 .collect(joining(",", "spring.autoconfigure.exclude=", "")),
@@ -146,12 +244,26 @@ class RefusalStatusTest {
     assertThat(get("/broken").statusCode()).isEqualTo(500);
   }
 
+  private void assertOnlyTheLeaderServesJobs(int refusal, String onOtherThread) throws Exception {
+    List<String> paths = List.of("/job", "/job-mono", "/job-async", "/event", onOtherThread);
+    for (String path : paths) {
+      assertThat(get(path).statusCode()).as(path).isEqualTo(refusal);
+    }
+    assertThat(get("/optional").statusCode()).isEqualTo(200);
+
+    context.getBean(FakeElection.class).grant();
+    for (String path : paths) {
+      assertThat(get(path).statusCode()).as(path).isEqualTo(200);
+    }
+  }
+
   @Test
   void mvcAnswersAfterTheApplicationsHandlers(CapturedOutput output) throws Exception {
     start("servlet", EarlyHandler.class);
 
     assertStatuses(output);
     assertThat(get("/outage").statusCode()).isEqualTo(503);
+    assertOnlyTheLeaderServesJobs(503, "/job-in-callable");
   }
 
   @Test
@@ -160,6 +272,7 @@ class RefusalStatusTest {
 
     assertStatuses(output);
     assertThat(get("/outage").statusCode()).isEqualTo(502);
+    assertOnlyTheLeaderServesJobs(502, "/job-after-delay");
   }
 
   @Test

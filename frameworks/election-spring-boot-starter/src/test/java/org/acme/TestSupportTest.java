@@ -2,6 +2,7 @@ package org.acme;
 
 import static org.acme.Contexts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
@@ -29,6 +30,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /** Tests the support for an application's own tests. */
 class TestSupportTest {
@@ -99,9 +101,18 @@ class TestSupportTest {
 
   @Nested
   @DirtiesContext
-  @SpringBootTest(classes = {Contexts.Real.class, Billing.class})
+  @SpringBootTest(classes = {Contexts.Real.class, Billing.class, Nightly.class})
   @AutoConfigureFakeElection
   class WithTheFake {
+    /** Spring gives each test of a web application a request scope. */
+    @Test
+    void followerSkipsTheCallOfAJob(@Autowired FakeElection election, @Autowired Nightly nightly) {
+      assertThat(RequestContextHolder.getRequestAttributes()).isNotNull();
+      election.nobodyLeads();
+
+      assertThatNoException().isThrownBy(nightly::send);
+    }
+
     @Test
     void testDecides(@Autowired FakeElection election, @Autowired Billing billing) {
       assertThat(election.isLeader()).isFalse();

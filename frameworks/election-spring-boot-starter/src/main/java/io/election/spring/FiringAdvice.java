@@ -203,6 +203,9 @@ final class FiringAdvice implements MethodInterceptor {
       ((ProxyMethodInvocation) call).setUserAttribute(ATTRIBUTE, claimer);
       return LeaderOnlyAdvisor.proceed(call);
     }
+    if (async != null && describe(use).isAsync()) {
+      advisor.guard(use).checkRequest();
+    }
     AsyncCall part =
         async != null
                 && LeaderCall.find().isPresent()

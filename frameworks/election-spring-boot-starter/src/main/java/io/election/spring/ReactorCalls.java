@@ -32,6 +32,9 @@ import reactor.util.context.ContextView;
  */
 final class ReactorCalls {
 
+  /** Stands in the context of each request of WebFlux. */
+  static final String REQUEST = "io.election.request";
+
   private ReactorCalls() {}
 
   static Object mono(
@@ -46,11 +49,12 @@ final class ReactorCalls {
 
   private static Flux<?> guarded(
       boolean isMono,
-      GuardedMethod guard,
+      GuardedMethod method,
       Duration cancelledCallTime,
       Callable<@Nullable Object> body) {
     return Flux.deferContextual(
         context -> {
+          GuardedMethod guard = method.withRequests(() -> context.hasKey(REQUEST));
           SubscribedCall pending = begin(guard, context);
           return Mono.fromFuture(pending.answer())
               .flatMapMany(

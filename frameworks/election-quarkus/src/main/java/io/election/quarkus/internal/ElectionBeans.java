@@ -28,6 +28,7 @@ import io.election.tasks.LeaderCalls;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.Subclass;
+import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
@@ -192,10 +193,17 @@ public class ElectionBeans {
           application
               .guard(
                   declaration(use), () -> election(annotation.name()), () -> JtaHook.hooking(true))
-              .ofJob(() -> application.jobOf(method));
+              .ofJob(() -> application.jobOf(method))
+              .withRequests(ElectionBeans::isInRequest);
       guard = Objects.requireNonNullElse(methods.putIfAbsent(use, guard), guard);
     }
     return guard;
+  }
+
+  /** Only the request scope of a real request has a routing context. */
+  private static boolean isInRequest() {
+    return Arc.container().requestContext().isActive()
+        && Arc.container().instance(CurrentVertxRequest.class).get().getCurrent() != null;
   }
 
   /** Checks a guarded method before its first call. */

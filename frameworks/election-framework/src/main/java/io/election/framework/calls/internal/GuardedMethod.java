@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,27 @@ public abstract sealed class GuardedMethod permits LeaderGuard, LockGuard {
   }
 
   /**
+   * Returns the guard that also finds a request which has left the thread of its dispatch.
+   *
+   * @param isInRequest is asked only about a call that would be skipped
+   */
+  public GuardedMethod withRequests(BooleanSupplier isInRequest) {
+    return this;
+  }
+
+  /**
+   * Refuses a request before its call moves to an executor, where no failure would reach it.
+   *
+   * @throws NotLeaderException if a follower would skip the call without being told to
+   */
+  public void checkRequest() {}
+
+  /** Returns whether a skip would drop the work of a request, which the method has not allowed. */
+  boolean dropsRequest() {
+    return false;
+  }
+
+  /**
    * Calls a method whose work begins with the call. The call lasts until the method returns, or
    * until the {@link CompletionStage} that it returns has ended.
    *
@@ -141,7 +163,17 @@ public abstract sealed class GuardedMethod permits LeaderGuard, LockGuard {
 
   /** Returns the failure of a call that does not lead; empty if it is skipped. Ask only once. */
   public Optional<NotLeaderException> refusal(GuardedCall call) {
-    return isSkipped && CallDenial.skips(call) ? Optional.empty() : Optional.of(notLeader(call));
+    if (!isSkipped || !CallDenial.skips(call)) {
+      return Optional.of(notLeader(call));
+    }
+    return dropsRequest() ? Optional.of(ofRequest(notLeader(call))) : Optional.empty();
+  }
+
+  private static NotLeaderException ofRequest(NotLeaderException refusal) {
+    return new NotLeaderException(
+        refusal.getMessage() + "; send the request to the leader, or write onFollower = SKIP",
+        refusal.leader().orElse(null),
+        refusal.reason());
   }
 
   private NotLeaderException notLeader(GuardedCall call) {

@@ -2,6 +2,8 @@ package io.election.framework.calls.internal;
 
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.QuietElection;
 import io.election.api.log.QueuedLogger;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,8 @@ public final class LeaderGuard extends GuardedMethod {
 
   private final AtomicBoolean hasSkipped;
   private final AtomicBoolean hasSkippedBesideRun;
+  private final boolean isUnstated;
+  private final BooleanSupplier isInRequest;
   private final JobTurns turns;
   private final Supplier<Optional<ScheduledJob>> job;
 
@@ -41,21 +46,49 @@ public final class LeaderGuard extends GuardedMethod {
     super(declared, election, absence, around);
     this.hasSkipped = new AtomicBoolean();
     this.hasSkippedBesideRun = new AtomicBoolean();
+    this.isUnstated = declared.onFollower() == OnFollower.UNSTATED;
+    this.isInRequest = () -> false;
     this.turns = turns;
     this.job = Optional::empty;
   }
 
-  private LeaderGuard(LeaderGuard same, Supplier<Optional<ScheduledJob>> job) {
+  private LeaderGuard(
+      LeaderGuard same, Supplier<Optional<ScheduledJob>> job, BooleanSupplier isInRequest) {
     super(same);
     this.hasSkipped = same.hasSkipped;
     this.hasSkippedBesideRun = same.hasSkippedBesideRun;
+    this.isUnstated = same.isUnstated;
+    this.isInRequest = isInRequest;
     this.turns = same.turns;
     this.job = job;
   }
 
   @Override
   public GuardedMethod ofJob(Supplier<Optional<ScheduledJob>> scheduled) {
-    return new LeaderGuard(this, scheduled);
+    return new LeaderGuard(this, scheduled, isInRequest);
+  }
+
+  @Override
+  public GuardedMethod withRequests(BooleanSupplier isInRequest) {
+    return new LeaderGuard(this, job, isInRequest);
+  }
+
+  @Override
+  public void checkRequest() {
+    if (isUnstated && !election.isLeader() && dropsRequest()) {
+      awaitFirstDecision();
+      GuardedCall call = begin();
+      NotLeaderException refusal = call.leads() ? null : refusal(call).orElse(null);
+      call.end();
+      if (refusal != null) {
+        throw refusal;
+      }
+    }
+  }
+
+  @Override
+  boolean dropsRequest() {
+    return isUnstated && (isInRequest.getAsBoolean() || HttpRequests.isOnThisThread());
   }
 
   @Override
@@ -111,7 +144,7 @@ public final class LeaderGuard extends GuardedMethod {
 
   private GuardedCall begin() {
     GuardedCall call = GuardedCall.begin(election, description);
-    if (!call.leads() && isSkipped && CallDenial.skips(call)) {
+    if (!call.leads() && isSkipped && CallDenial.skips(call) && !dropsRequest()) {
       logSkip();
     }
     return call;

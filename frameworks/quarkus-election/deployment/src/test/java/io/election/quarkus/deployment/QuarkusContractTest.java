@@ -1,5 +1,7 @@
 package io.election.quarkus.deployment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderOnly;
 import io.election.api.Member;
@@ -12,18 +14,26 @@ import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.Unremovable;
+import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.Router;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The contract of all frameworks, with the real scheduler. */
@@ -40,6 +50,7 @@ class QuarkusContractTest extends IntervalJobContract {
                       ContractWork.class,
                       WholeClassWork.class,
                       Work.class,
+                      Caller.class,
                       TestElection.class,
                       TestElections.class,
                       Shown.class))
@@ -83,6 +94,70 @@ class QuarkusContractTest extends IntervalJobContract {
     void daily() {
       onDaily();
     }
+  }
+
+  @Singleton
+  @Path("/call")
+  public static class Caller {
+    @Inject Work work;
+    @Inject Event<ContractWork.Sale> sales;
+
+    /** An observer has a request scope. An exception would fail the start of this follower. */
+    void atStart(@Observes StartupEvent event) {
+      assertThat(Arc.container().requestContext().isActive()).isTrue();
+      work.cron();
+    }
+
+    void addRoute(@Observes Router router) {
+      router
+          .get("/route")
+          .blockingHandler(
+              request -> {
+                work.cron();
+                request.response().end();
+              });
+    }
+
+    @GET
+    @Path("job")
+    public void job() {
+      work.cron();
+    }
+
+    @GET
+    @Path("job-after-delay")
+    public Uni<Void> afterDelay() {
+      return Uni.createFrom()
+          .voidItem()
+          .onItem()
+          .delayIt()
+          .by(Duration.ofMillis(1))
+          .invoke(work::cron);
+    }
+
+    @GET
+    @Path("event")
+    public void event() {
+      sales.fire(new ContractWork.Sale());
+    }
+
+    @GET
+    @Path("optional")
+    public void optional() {
+      work.plain();
+    }
+  }
+
+  @Test
+  void followerRefusesARequestUnlessTheMethodSaysSkip() {
+    bean(FakeElection.class).leaderIs(2);
+    bean(FakeElections.class).election(ContractWork.CRON).leaderIs(2);
+
+    for (String path : List.of("job", "job-after-delay", "event")) {
+      assertThat(RestAssured.get("/call/" + path).statusCode()).as(path).isEqualTo(503);
+    }
+    assertThat(RestAssured.get("/route").statusCode()).isEqualTo(500);
+    assertThat(RestAssured.get("/call/optional").statusCode()).isEqualTo(204);
   }
 
   @Singleton
