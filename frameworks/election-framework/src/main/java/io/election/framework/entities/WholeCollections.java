@@ -14,6 +14,9 @@ import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.type.CollectionType;
+import org.hibernate.type.ComponentType;
+import org.hibernate.type.Type;
 
 /**
  * Knows which collections of a session Hibernate has loaded by its own statements. A query may have
@@ -79,7 +82,24 @@ final class WholeCollections {
     List<PersistentCollection<?>> running = loads.peek();
     EntityEntry entry = running == null ? null : context().getEntry(entity);
     if (running != null && entry != null && entry.getPersister().hasCollections()) {
-      running.addAll(Values.collectionsOf(entry.getPersister(), entity));
+      addCollections(entry.getPersister().getPropertyTypes(), entity, running);
+    }
+  }
+
+  /** It runs without a lock too, so it calls no getter, which might load something. */
+  private void addCollections(Type[] attributes, Object owner, List<PersistentCollection<?>> into) {
+    for (Type attribute : attributes) {
+      if (attribute instanceof ComponentType parts) {
+        addCollections(parts.getSubtypes(), owner, into);
+      } else if (attribute instanceof CollectionType type
+          && type.getKeyOfOwner(owner, session) instanceof Object key) {
+        CollectionPersister role =
+            session.getFactory().getMappingMetamodel().getCollectionDescriptor(type.getRole());
+        PersistentCollection<?> collection = context().getCollection(new CollectionKey(role, key));
+        if (collection != null) {
+          into.add(collection);
+        }
+      }
     }
   }
 
