@@ -1,6 +1,7 @@
 package org.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.election.api.JobOptions;
@@ -22,11 +23,16 @@ import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.Extension;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
+import org.jboss.weld.environment.se.Weld;
+import org.jboss.weld.manager.api.WeldManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -366,6 +372,25 @@ class RefusedUsesTest {
     @LeaderOnly
     @JobOptions(catchUp = "soon")
     void work() {}
+  }
+
+  static class Servlet {
+    @LeaderOnly
+    void doPost() {}
+  }
+
+  /** Reports a component that is no bean, as a server does. */
+  public static class Server implements Extension {
+    void deploy(@Observes AfterBeanDiscovery event, BeanManager beans) {
+      ((WeldManager) beans).fireProcessInjectionTarget(beans.createAnnotatedType(Servlet.class));
+    }
+  }
+
+  @Test
+  void servletMustStateItsAnswer() {
+    assertThatThrownBy(
+            () -> deployments.start(new Weld().addExtension(new Server()), List.of(Heir.class)))
+        .hasMessageContainingAll("Servlet.doPost() cannot be @LeaderOnly", "onFollower = THROW");
   }
 
   static class TwoSelfCalls extends SelfCall {

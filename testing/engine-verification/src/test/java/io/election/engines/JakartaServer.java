@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,12 +36,15 @@ final class JakartaServer extends LoggedProcess {
 
   private final Path war;
   private final Path deployed;
+  private final int port;
   private final int healthPort;
 
-  private JakartaServer(List<String> command, Path log, Path war, Path folder, int healthPort) {
+  private JakartaServer(
+      List<String> command, Path log, Path war, Path folder, int port, int healthPort) {
     super(command, log);
     this.war = war;
     this.deployed = folder.resolve(war.getFileName());
+    this.port = port;
     this.healthPort = healthPort;
   }
 
@@ -108,6 +112,7 @@ final class JakartaServer extends LoggedProcess {
         target.resolve("wildfly.txt"),
         war,
         home.resolve("standalone/deployments"),
+        ports.get(0),
         ports.get(2));
   }
 
@@ -167,6 +172,7 @@ final class JakartaServer extends LoggedProcess {
         target.resolve("payara.txt"),
         war,
         folder,
+        port,
         port);
   }
 
@@ -256,6 +262,11 @@ final class JakartaServer extends LoggedProcess {
             "--timeout=60000",
             "--controller=127.0.0.1:" + healthPort,
             operation));
+  }
+
+  /** Returns the answer of the WAR to a request. */
+  String page(String path) {
+    return LocalHost.page(port, "/orders-1.0" + path, Duration.ofMinutes(1));
   }
 
   String readiness() {

@@ -95,6 +95,37 @@ class JakartaServersIT {
   }
 
   @Test
+  void followerRefusesTheCallOfAJobOnlyInARequest() throws Exception {
+    Path war = buildWar("Requests.java", "Exports.java");
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK);
+        JakartaServer wildFly = JakartaServer.wildFly(war, database.url());
+        JakartaServer payara = JakartaServer.payara(war, database.url())) {
+      wildFly.awaitLines("WFLYSRV0025", 1);
+      payara.awaitLines("ready in", 1);
+      wildFly.deploy();
+      wildFly.await(() -> wildFly.token() > 0);
+      joinsAsFollower(payara, wildFly);
+
+      wildFly.undeploy();
+      payara.await(() -> payara.token() > 0);
+      joinsAsFollower(wildFly, payara);
+    }
+  }
+
+  private static void joinsAsFollower(JakartaServer follower, JakartaServer leader)
+      throws Exception {
+    follower.deploy();
+    follower.awaitLines("the call of a timer", follower.count("the call of a timer") + 1);
+
+    assertThat(follower.page("/call/job")).isEqualTo("is refused");
+    assertThat(follower.page("/call/optional")).isEqualTo("returns");
+    assertThat(leader.page("/call/job")).isEqualTo("returns");
+    assertThat(follower.output())
+        .contains("the call of the start returns", "the call of a timer returns")
+        .doesNotContain("start is refused", "timer is refused");
+  }
+
+  @Test
   void wildFlyRunsMissedAndLateTimeoutsOnce() throws Exception {
     Path war = buildWar("Invoices.java");
     try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK);
