@@ -63,6 +63,9 @@ public @interface Exclusive {
      * Waits only a fifth of the ttl, and returns without running, so the method must have no result
      * other than a future or a publisher of {@code Void}. A call still throws if it gets no
      * decision, as when the server is down, or if it is made by other guarded work.
+     *
+     * <p>If a cron method without a guard calls such a method, and that has no key, only one
+     * replica runs it for each due time. This needs a job store.
      */
     SKIP
   }

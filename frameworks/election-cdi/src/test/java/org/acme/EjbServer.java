@@ -136,6 +136,36 @@ public final class EjbServer implements InitialContextFactory {
     }
   }
 
+  /** Delivers a timeout to a session bean, through the interceptor that all of those get. */
+  static void timeOutUnguarded(
+      BeanManager beans, Object bean, Method method, Timer timer, Runnable body) throws Exception {
+    Map<String, Object> parts =
+        Map.of(
+            "getTarget",
+            bean,
+            "getMethod",
+            method,
+            "getTimer",
+            timer,
+            "getContextData",
+            new HashMap<>());
+    InvocationContext context =
+        fake(
+            InvocationContext.class,
+            (name, arguments) -> {
+              if (name.equals("proceed")) {
+                body.run();
+              }
+              return parts.get(name);
+            });
+    Annotation binding =
+        Class.forName("io.election.cdi.FenceInterceptor$OfSessionBean")
+            .getAnnotation(
+                Class.forName("io.election.cdi.FenceInterceptor$SessionBeanBinding")
+                    .asSubclass(Annotation.class));
+    intercept(beans, InterceptionType.AROUND_TIMEOUT, binding, context);
+  }
+
   /** Calls a locked method with this body. As on Payara, the call has null for no arguments. */
   static Object callLocked(BeanManager beans, Object bean, Method method, Supplier<Object> body)
       throws Exception {

@@ -1,6 +1,9 @@
 package io.election.tasks.internal;
 
+import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.KeyedNames;
+import io.election.api.lease.JobRecord;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
@@ -15,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link io.election.api.Elections#runOnce}. */
+/** Claims single firings without an election, as {@link io.election.api.Elections#runOnce} does. */
 public final class SingleFiring implements JobTimer {
 
   private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
@@ -60,6 +63,41 @@ public final class SingleFiring implements JobTimer {
   public static IllegalStateException noStore() {
     return new IllegalStateException(
         "runOnce needs a job store; use the engine jdbc, etcd or kubernetes, or set election.schedule.store=jdbc");
+  }
+
+  /**
+   * J27: claims a firing without running anything, and returns false if another replica has it.
+   *
+   * @param noStore hears why the store does not exist; the result is then true
+   * @throws NotLeaderException if no claim of that firing or a later one is known to be stored
+   */
+  public static boolean claim(JobDriver driver, String id, Instant due, Consumer<String> noStore) {
+    ScheduledJob job = open(driver, id, event -> {}, "");
+    try (job) {
+      GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);
+      if (call != null) {
+        call.end();
+        return true;
+      }
+      Optional<String> refusal = job.ask(JobMachine::refusal);
+      refusal.ifPresent(noStore);
+      job.tell(JobMachine::report);
+      if (refusal.isPresent()
+          || job.record().map(JobRecord::claim).filter(by -> !by.due().isBefore(due)).isPresent()) {
+        return refusal.isPresent();
+      }
+      boolean stops = driver.isStopping() || Thread.currentThread().isInterrupted();
+      throw new NotLeaderException(
+          id
+              + ", but could not claim the firing of "
+              + due
+              + ": "
+              + (stops ? "this replica is stopping" : "the job store fails"),
+          null,
+          stops ? Reason.STOPPING : Reason.OUTAGE);
+    } finally {
+      driver.awaitRecorded(job);
+    }
   }
 
   /** Claims the firing, runs it on the calling thread, and returns whether it ran. */

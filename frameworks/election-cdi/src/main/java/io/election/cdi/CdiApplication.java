@@ -25,6 +25,7 @@ import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CodeScheduler;
+import io.election.framework.jobs.CronTimer;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.JobThreadsKey;
@@ -255,12 +256,21 @@ final class CdiApplication {
     return guard;
   }
 
-  /** The target's class may be a subclass that the container made. */
-  private GuardedUse use(Target target) {
-    Class<?> type = target.type();
+  CronTimer cronTimer(String name) {
+    return application.cronTimer(name);
+  }
+
+  /** The class of a target may be a subclass that the container made. */
+  static Class<?> beanClass(Class<?> ofTarget) {
+    Class<?> type = ofTarget;
     while (type.isSynthetic() || type.getName().contains("$$")) {
       type = Objects.requireNonNull(type.getSuperclass());
     }
+    return type;
+  }
+
+  private GuardedUse use(Target target) {
+    Class<?> type = beanClass(target.type());
     // Servlets, message-driven beans and the objects of an InterceptionFactory are not discovered.
     List<GuardedUse> ofClass = uses.get(type);
     if (ofClass == null) {

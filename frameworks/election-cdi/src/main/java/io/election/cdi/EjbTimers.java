@@ -7,6 +7,7 @@ import jakarta.ejb.Schedules;
 import jakarta.ejb.Timer;
 import jakarta.ejb.TimerService;
 import jakarta.enterprise.inject.spi.Annotated;
+import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Objects;
@@ -28,6 +29,10 @@ final class EjbTimers {
 
   static boolean hasPersistentSchedule(Annotated method) {
     return schedules(method).anyMatch(Schedule::persistent);
+  }
+
+  static boolean isAutomatic(Method method) {
+    return method.getAnnotationsByType(Schedule.class).length > 0;
   }
 
   static boolean isPersistent(Object timer) {

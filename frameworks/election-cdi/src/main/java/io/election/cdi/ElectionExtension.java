@@ -2,8 +2,10 @@ package io.election.cdi;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
+import io.election.api.Exclusive;
 import io.election.api.Fenced;
 import io.election.framework.calls.MessageRules;
+import io.election.framework.internal.GuardAnnotation;
 import io.election.member.keys.StartRefusedException;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -12,6 +14,8 @@ import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
@@ -28,6 +32,7 @@ import jakarta.enterprise.inject.spi.ProcessProducerMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import java.lang.annotation.Retention;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +50,7 @@ public class ElectionExtension implements Extension {
           Thread.currentThread().getContextClassLoader(), ElectionExtension.class.getClassLoader());
   private final Discovery found = new Discovery();
   private volatile @Nullable CdiApplication application;
+  private volatile boolean hasSkippableLocks;
 
   /** For the container. */
   public ElectionExtension() {}
@@ -73,10 +79,24 @@ public class ElectionExtension implements Extension {
       @Observes @Priority(LAST) @WithAnnotations({Fenced.class, Retention.class})
           ProcessAnnotatedType<?> event) {
     found.fences.noteType(event);
+    AnnotatedType<?> type = event.getAnnotatedType();
+    if (Stream.<Annotated>concat(Stream.of(type), type.getMethods().stream())
+        .anyMatch(ElectionExtension::hasSkippableLock)) {
+      hasSkippableLocks = true;
+    }
+  }
+
+  private static boolean hasSkippableLock(Annotated part) {
+    return GuardAnnotation.find(part.getAnnotations(), Exclusive.class) instanceof Exclusive lock
+        && lock.onBusy() == Exclusive.OnBusy.SKIP;
   }
 
   void addInterceptors(@Observes AfterTypeDiscovery event) {
     found.fences.addInterceptors(event);
+    if (hasSkippableLocks && OptionalApis.EJB) {
+      event.addAnnotatedType(TimerInterceptor.class, TimerInterceptor.class.getName());
+      event.getInterceptors().add(TimerInterceptor.class);
+    }
   }
 
   void noteBean(@Observes ProcessBean<?> event, BeanManager beans) {

@@ -21,6 +21,7 @@ import io.election.framework.internal.Backends;
 import io.election.framework.internal.WeakValues;
 import io.election.framework.internal.fakes.FakeLocks;
 import io.election.framework.jobs.CodeScheduler;
+import io.election.framework.jobs.CronTimer;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.JobThreadsKey;
 import io.election.framework.jobs.RealReplicas;
@@ -74,6 +75,7 @@ public final class ApplicationElections {
   /** Keeps those that stand in annotations. One that only jobs in code have used may be freed. */
   private final Map<String, Election> declared = new ConcurrentHashMap<>();
 
+  private final Map<String, CronTimer> timers = new ConcurrentHashMap<>();
   private final List<JobGuards> jobs = new CopyOnWriteArrayList<>();
   private final List<CodeScheduler> schedulers = new CopyOnWriteArrayList<>();
 
@@ -427,6 +429,22 @@ public final class ApplicationElections {
                 made ->
                     NameLock.isExclusive(election) ? made.jobRecordsOfLocks() : made.jobRecords())
         : Optional.empty();
+  }
+
+  /** J27: makes a timer whose name is not known yet. */
+  public CronTimer cronTimer(Supplier<Optional<String>> name) {
+    // X9: a test or dev mode that elects alone must not take a firing away from real replicas.
+    return new CronTimer(
+        name,
+        () ->
+            existing()
+                .filter(_ -> realReplicas().isEmpty())
+                .map(ElectionRuntime::jobRecordsOfTimers));
+  }
+
+  /** Returns the timer of this name, which is the same on all replicas. */
+  public CronTimer cronTimer(String name) {
+    return timers.computeIfAbsent(name, _ -> cronTimer(() -> Optional.of(name)));
   }
 
   /** Makes the scheduler of jobs in code. A stop interrupts their runs after the drain. */

@@ -208,6 +208,11 @@ public final class ElectionRuntime {
     return new JobRecords(defaultName, elections.jobs, false);
   }
 
+  /** The same for the claims of a timer that is no job. */
+  JobRecords jobRecordsOfTimers() {
+    return new JobRecords(defaultName, elections.jobs.filter(any -> !isWithoutJobStore), false);
+  }
+
   /** The same for the jobs of an exclusive name. */
   JobRecords jobRecordsOfLocks() {
     MemoryJobs memory = memoryJobs;

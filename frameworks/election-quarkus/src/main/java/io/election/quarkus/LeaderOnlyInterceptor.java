@@ -53,7 +53,8 @@ class LeaderOnlyInterceptor {
   @AroundInvoke
   @Nullable Object call(InvocationContext context) throws Exception {
     UnrecordedCalls.noteInQuarkus(
-        context.getMethod(), () -> method(context) instanceof LockGuard lock && lock.hasKey());
+        context.getMethod(),
+        () -> method(context) instanceof LockGuard lock && (lock.hasKey() || lock.claimsFiring()));
     BodyInterceptor.prepare(context, this);
     return guarded(context, () -> BodyInterceptor.passCall(context));
   }

@@ -5,6 +5,7 @@ import io.election.api.thread.CallScope;
 import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.LockGuard;
+import io.election.framework.jobs.CronTimer;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.AsyncCall;
@@ -81,6 +82,7 @@ final class FiringAdvice implements MethodInterceptor {
   private static final String RUN = GuardedCall.class.getName();
   private static final String ATTRIBUTE = Claimer.class.getName();
   private static final String ADVICE = FiringAdvice.class.getName();
+  private static final String FIRING = CronTimer.class.getName();
   private static final String PART = AsyncCall.class.getName();
 
   private final LeaderOnlyAdvisor advisor;
@@ -187,7 +189,13 @@ final class FiringAdvice implements MethodInterceptor {
   public @Nullable Object invoke(MethodInvocation call) throws Exception {
     GuardDeclaration use = advisor.use(call);
     ((ProxyMethodInvocation) call).setUserAttribute(ADVICE, this);
-    if (use.key() == null) {
+    CronTimer.Firing firing =
+        CronTimer.current()
+            .filter(_ -> advisor.guard(use) instanceof LockGuard lock && lock.claimsFiring())
+            .orElse(null);
+    if (firing != null) {
+      ((ProxyMethodInvocation) call).setUserAttribute(FIRING, firing);
+    } else if (use.key() == null) {
       UnrecordedCalls.note(use.method());
     }
     if (List.of(SpringRules.MONO, SpringRules.FLUX)
@@ -223,9 +231,12 @@ final class FiringAdvice implements MethodInterceptor {
   /** O7: under a lock, an {@code @Async} call is a part of the call that has made it. */
   private @Nullable Object runOnExecutor(MethodInvocation call) throws Exception {
     ProxyMethodInvocation passed = (ProxyMethodInvocation) call;
-    return passed.getUserAttribute(PART) instanceof AsyncCall part
-        ? part.<@Nullable Object>run(() -> LeaderOnlyAdvisor.proceed(call))
-        : run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
+    Object firing = passed.getUserAttribute(FIRING);
+    try (CallScope _ = firing == null ? null : CallScope.enter(firing)) {
+      return passed.getUserAttribute(PART) instanceof AsyncCall part
+          ? part.<@Nullable Object>run(() -> LeaderOnlyAdvisor.proceed(call))
+          : run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
+    }
   }
 
   private @Nullable Object run(MethodInvocation call, @Nullable Claimer claimer) throws Exception {

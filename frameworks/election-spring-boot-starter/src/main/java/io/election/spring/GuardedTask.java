@@ -43,7 +43,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 final class GuardedTask implements SchedulingAwareRunnable {
 
   /** A firing of the trigger, and the time before which the timer cannot call it. */
-  private record Planned(Instant due, long sinceNanos, Duration delay) {
+  record Planned(Instant due, long sinceNanos, Duration delay) {
     boolean isAhead(Clock clock) {
       return Duration.ofNanos(System.nanoTime() - sinceNanos).plus(SLACK).compareTo(delay) < 0
           && clock.instant().plus(SLACK).isBefore(due);

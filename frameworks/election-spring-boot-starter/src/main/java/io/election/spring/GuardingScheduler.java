@@ -10,6 +10,8 @@ import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /** Puts a {@link GuardedTask} around each task that may be a job. */
 final class GuardingScheduler implements TaskScheduler {
@@ -42,7 +44,15 @@ final class GuardingScheduler implements TaskScheduler {
   @Override
   public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
     GuardedTask guarded = jobs.guard(task, scheduler);
-    return guarded == null ? scheduler.schedule(jobs.watch(task), trigger) : guarded.begin(trigger);
+    if (guarded != null) {
+      return guarded.begin(trigger);
+    } else if (trigger.getClass() != CronTrigger.class) {
+      return scheduler.schedule(jobs.watch(task), trigger);
+    }
+    ScheduledMethodRunnable found = TaskInspection.method(task).orElseThrow();
+    CronFirings firings = new CronFirings((CronTrigger) trigger, jobs.cronTimer(found));
+    Runnable watched = jobs.watch(task);
+    return scheduler.schedule(new ShownMethod(found, task, () -> firings.run(watched)), firings);
   }
 
   @Override

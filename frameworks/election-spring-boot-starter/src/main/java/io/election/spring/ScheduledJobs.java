@@ -10,6 +10,7 @@ import io.election.framework.ElectionHealth;
 import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.jobs.CodeScheduler;
+import io.election.framework.jobs.CronTimer;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.member.keys.Settings;
@@ -18,6 +19,7 @@ import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +33,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.util.ClassUtils;
 
 /**
  * Puts a {@link GuardingScheduler} in front of the application's scheduler, and declares its jobs.
@@ -44,6 +47,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
   private final ApplicationElections application;
   private final JobGuards guards;
   private final SpringSchedulerHost host;
+  private final boolean isChild;
 
   final CodeScheduler inCode;
   final UnrecordedCalls unrecorded = new UnrecordedCalls();
@@ -66,6 +70,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     BeanFactory above = beans.getParentBeanFactory();
     ScheduledJobs parent =
         above == null ? null : above.getBeanProvider(ScheduledJobs.class).getIfUnique();
+    this.isChild = parent != null;
     this.application = parent == null ? holder.application() : parent.application;
     this.declared = parent == null ? new ConcurrentHashMap<>() : parent.declared;
     if (beans.getBeanNamesForType(TestKit.class, false, false).length > 0) {
@@ -129,8 +134,8 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
   }
 
   /**
-   * Lets a method that runs on every replica warn of its guarded calls. A scheduler may look into
-   * the task for another library's annotation, as ShedLock's does, so such a task stays as it is.
+   * Lets a method that runs on every replica warn of its guarded calls. Another library's
+   * annotation may guard it, as ShedLock's does, so such a task stays as it is.
    */
   Runnable watch(Runnable task) {
     ScheduledMethodRunnable found = TaskInspection.method(task).orElseThrow();
@@ -146,6 +151,30 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
             task.run();
           }
         });
+  }
+
+  /**
+   * J27: only a singleton has a name on which all replicas agree. Several child contexts may use
+   * one name, so their timers have none.
+   */
+  CronTimer cronTimer(ScheduledMethodRunnable task) {
+    Object bean = task.getTarget();
+    String method =
+        ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)).getName()
+            + "#"
+            + task.getMethod().getName();
+    return application.cronTimer(
+        () ->
+            Stream.of(beans.getSingletonNames())
+                .filter(name -> !isChild && standsFor(beans.getSingleton(name), bean))
+                .min(Comparator.naturalOrder())
+                .map(name -> method + "/" + name));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Only the same object counts.
+  private static boolean standsFor(@Nullable Object singleton, Object bean) {
+    return singleton != null
+        && (singleton == bean || standsFor(AopProxyUtils.getSingletonTarget(singleton), bean));
   }
 
   GuardedMethod guard(JobMethod method) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -140,6 +141,30 @@ class JakartaServersIT {
       assertThat(invoices(wildFly))
           .doesNotHaveDuplicates()
           .allMatch(due -> due.toEpochMilli() % 30_000 == 0);
+    }
+  }
+
+  /** Rule J27. */
+  @Test
+  void skippableCallOfATimerRunsOnOneServerForEachFiring() throws Exception {
+    Path war = buildWar("Reminders.java");
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK);
+        JakartaServer wildFly = JakartaServer.wildFly(war, database.url());
+        JakartaServer payara = JakartaServer.payara(war, database.url())) {
+      wildFly.awaitLines("WFLYSRV0025", 1);
+      payara.awaitLines("ready in", 1);
+      wildFly.deploy();
+      payara.deploy();
+      LongSupplier sent = () -> wildFly.count("reminder sent") + payara.count("reminder sent");
+      long began = Instant.now().getEpochSecond();
+      long before = sent.getAsLong();
+
+      for (JakartaServer server : List.of(wildFly, payara)) {
+        server.awaitLines("reminder was due", server.count("reminder was due") + 8);
+      }
+
+      assertThat(sent.getAsLong() - before)
+          .isBetween(7L, (Instant.now().getEpochSecond() - began) / 2 + 2);
     }
   }
 

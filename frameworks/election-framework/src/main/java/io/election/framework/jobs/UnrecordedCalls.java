@@ -37,15 +37,19 @@ public final class UnrecordedCalls {
     around().ifPresent(calls -> calls.warn(describe(method), UNGUARDED));
   }
 
-  /** The same in Quarkus, where Spring's {@code @Scheduled} fires a method but makes no job. */
-  public static void noteInQuarkus(Method method, BooleanSupplier hasKey) {
+  /**
+   * The same in Quarkus, where Spring's {@code @Scheduled} fires a method but makes no job.
+   *
+   * @param isSafe whether the method has a key, or claims the firing
+   */
+  public static void noteInQuarkus(Method method, BooleanSupplier isSafe) {
     UnrecordedCalls calls = around().orElse(null);
     if (calls != null && hasScheduleOfSpring(method)) {
       calls.warn(
           describe(method),
           "has Spring's @Scheduled, which makes no job in Quarkus",
           "io.quarkus.scheduler.Scheduled");
-    } else if (calls != null && !hasKey.getAsBoolean()) {
+    } else if (calls != null && !isSafe.getAsBoolean()) {
       calls.warn(describe(method), UNGUARDED);
     }
   }

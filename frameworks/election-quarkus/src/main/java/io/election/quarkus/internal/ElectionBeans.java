@@ -19,6 +19,7 @@ import io.election.framework.fence.JtaHook;
 import io.election.framework.internal.FenceRows;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.CodeScheduler;
+import io.election.framework.jobs.CronTimer;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
@@ -233,6 +234,11 @@ public class ElectionBeans {
   /** Returns the fences of guarded methods. */
   public ApplicationFences fences() {
     return application.fences();
+  }
+
+  /** See {@link ApplicationElections#cronTimer(String)}. */
+  public CronTimer cronTimer(String name) {
+    return application.cronTimer(name);
   }
 
   /** Returns the name of an annotation's election, with its expressions expanded. */

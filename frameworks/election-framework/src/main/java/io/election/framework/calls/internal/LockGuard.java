@@ -6,6 +6,7 @@ import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.results.LateResults;
 import io.election.api.thread.CallScope;
 import io.election.framework.calls.EarlyEnds;
+import io.election.framework.jobs.CronTimer;
 import io.election.tasks.AsyncCall;
 import io.election.tasks.CallNesting;
 import io.election.tasks.GuardedCall;
@@ -21,12 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** Runs each call of an {@link Exclusive} method under its lock, or under those of its keys. */
 public final class LockGuard extends GuardedMethod {
 
+  /**
+   * J27: each other replica holds the lock for a moment, while it learns that the firing is taken.
+   * That must not skip a later call of the replica that has the firing.
+   */
+  private static final Duration LEAST_WAIT_IN_FIRING = Duration.ofSeconds(1);
+
   private final Locks locks;
   private final @Nullable Duration wait;
   private final @Nullable MethodKey key;
   private final boolean hidesResult;
   private final boolean hasOwnThread;
   private final boolean suspendsTransaction;
+
+  /** Names the method in the claim of a firing; null if it needs none. */
+  private final @Nullable String claimant;
 
   /** Guards a method whose name is a lock. The election is that of the name without a key. */
   public LockGuard(
@@ -45,6 +55,11 @@ public final class LockGuard extends GuardedMethod {
             && !KeyRules.isJob(declared.bean(), declared.method());
     this.hidesResult = LateResults.canHide(returned);
     this.suspendsTransaction = declared.suspendsTransaction();
+    // Keys and waiting calls may share work among the replicas, or flush each one's own buffer.
+    this.claimant =
+        isSkipped && key == null && (returned == void.class || returnsStage)
+            ? declared.jobName()
+            : null;
   }
 
   /** Returns whether the thread is making this call, and its method suspends a transaction. */
@@ -61,8 +76,12 @@ public final class LockGuard extends GuardedMethod {
     if (hasOwnThread) {
       refuseHolder();
     }
+    CronTimer.Claim claim = claim().orElse(null);
+    if (claim != null) {
+      return claim.isLost() ? skipped() : callInFiring(claim, arguments, body);
+    }
     try (CallScope shown = CallScope.show(this);
-        LockRequest asked = request(key == null ? name : nameOf(key, arguments), null)) {
+        LockRequest asked = request(key == null ? name : nameOf(key, arguments), wait, null)) {
       if (returnsStage && !asked.staysOnThread()) {
         return asked.later().thenCompose(call -> asStage(call, body)).copy();
       }
@@ -72,19 +91,44 @@ public final class LockGuard extends GuardedMethod {
     }
   }
 
+  /** J27: returns whether a call on this thread runs only on the replica that claims a firing. */
+  public boolean claimsFiring() {
+    return claim().isPresent();
+  }
+
+  private Optional<CronTimer.Claim> claim() {
+    return claimant == null ? Optional.empty() : CronTimer.claimOf(claimant, name);
+  }
+
+  /** The thread of a timer may block, so it also waits for a method that returns a stage. */
+  @SuppressWarnings("NullAway") // It does not see that the result of a Work may be null.
+  private @Nullable Object callInFiring(
+      CronTimer.Claim claim, @Nullable Object[] arguments, Callable<@Nullable Object> body)
+      throws Exception {
+    boolean waitsLonger = claim.isWon() && wait != null && wait.compareTo(LEAST_WAIT_IN_FIRING) < 0;
+    try (CallScope shown = CallScope.show(this);
+        LockRequest asked = request(name, waitsLonger ? LEAST_WAIT_IN_FIRING : wait, null)) {
+      GuardedCall call = asked.await().given(arguments);
+      if (call.leads() && !GuardedCall.start(Optional.of(call), claim::win)) {
+        return call.endAfter(this::skipped, false);
+      }
+      return returnsStage ? asStage(call, body).toCompletableFuture() : call(call, body);
+    }
+  }
+
   @Override
   public CompletableFuture<GuardedCall> beginLater(@Nullable Object context) {
     try (CallScope shown = CallScope.show(this);
-        LockRequest asked = request(name, context)) {
+        LockRequest asked = request(name, wait, context)) {
       return asked.later();
     }
   }
 
-  private LockRequest request(String asked, @Nullable Object context) {
+  private LockRequest request(String asked, @Nullable Duration stated, @Nullable Object context) {
     return SeveralKeys.request(
         asked,
         description,
-        AsyncCall.waitOf(description, wait),
+        AsyncCall.waitOf(description, stated),
         (each, left) -> locks.request(each, description, left, isSkipped, context));
   }
 

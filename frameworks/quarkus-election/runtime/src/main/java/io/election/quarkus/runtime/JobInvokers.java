@@ -14,6 +14,7 @@ import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.SkippedExecution;
+import io.quarkus.scheduler.Trigger;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.smallrye.common.annotation.Identifier;
@@ -36,11 +37,13 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a scheduled method inside the call that has claimed its firing. An interceptor cannot do
@@ -64,6 +67,9 @@ public class JobInvokers {
 
   private final UnrecordedCalls unrecorded = new UnrecordedCalls();
 
+  /** By the id of a trigger. */
+  private final Map<String, Optional<String>> cronNames = new ConcurrentHashMap<>();
+
   private final ElectionBeans beans;
   private final PlainFirings plain;
 
@@ -83,7 +89,7 @@ public class JobInvokers {
             (proxy, method, arguments) -> {
               Object result = method.invoke(plain, arguments);
               return result instanceof ScheduledInvoker invoker
-                  ? new Around(invoker, execution -> invoke(invoker, execution))
+                  ? new Around(invoker, execution -> invoke(plain, invoker, execution))
                   : result;
             });
   }
@@ -163,15 +169,27 @@ public class JobInvokers {
     }
   }
 
-  private CompletionStage<Void> invoke(ScheduledInvoker method, ScheduledExecution execution)
+  private CompletionStage<Void> invoke(
+      SchedulerContext all, ScheduledInvoker method, ScheduledExecution execution)
       throws Exception {
     Passed passed = claims.remove(execution);
     if (passed == null) {
-      return runPlain(method, execution);
+      // J27: a claim blocks its thread.
+      try (CallScope _ = method.isBlocking() ? enterCronFiring(all, execution) : null) {
+        return runPlain(method, execution);
+      }
     } else if (!passed.arrival().complete(null)) {
       throw notArrived();
     }
     return afterClaim(passed.claim(), call -> run(method, execution, call));
+  }
+
+  private @Nullable CallScope enterCronFiring(SchedulerContext all, ScheduledExecution execution) {
+    Trigger trigger = execution.getTrigger();
+    return cronNames
+        .computeIfAbsent(trigger.getId(), _ -> QuarkusSchedules.nameOfCron(all, trigger))
+        .map(name -> beans.cronTimer(name).enter(execution.getScheduledFireTime()))
+        .orElse(null);
   }
 
   private CompletionStage<Void> runPlain(ScheduledInvoker method, ScheduledExecution execution)

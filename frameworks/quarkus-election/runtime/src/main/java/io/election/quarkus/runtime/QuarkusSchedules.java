@@ -5,13 +5,17 @@ import com.cronutils.model.time.ExecutionTime;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.ZonedCron;
 import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.Trigger;
 import io.quarkus.scheduler.common.runtime.CronParser;
+import io.quarkus.scheduler.common.runtime.ScheduledMethod;
+import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Reads a schedule with the scheduler's own classes. */
 final class QuarkusSchedules {
@@ -22,6 +26,29 @@ final class QuarkusSchedules {
     return SchedulerUtils.isOff(
         SchedulerUtils.lookUpPropertyValue(
             schedule.cron().isEmpty() ? schedule.every() : schedule.cron()));
+  }
+
+  /**
+   * Returns the method of a trigger with the number of its schedule, if that is a cron expression.
+   * Each scheduler begins the id of a trigger with that number, unless an identity is given.
+   */
+  static Optional<String> nameOfCron(SchedulerContext all, Trigger trigger) {
+    for (ScheduledMethod method : all.getScheduledMethods()) {
+      if (method.getMethodDescription().equals(trigger.getMethodDescription())) {
+        int number = 0;
+        for (Scheduled schedule : method.getSchedules()) {
+          String given = SchedulerUtils.lookUpPropertyValue(schedule.identity());
+          number++;
+          if (given.isEmpty()
+              ? trigger.getId().startsWith(number + "_")
+              : trigger.getId().equals(given)) {
+            return Optional.of(method.getMethodDescription() + "/" + number)
+                .filter(_ -> !schedule.cron().isEmpty());
+          }
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   static JobSchedule read(Scheduled schedule, CronType type) {
