@@ -854,6 +854,32 @@ tests:
               description: The firing is not caught up.
               runbook: docs/howto/monitor.md#electionjobmissed
 
+  - name: A job has skipped a firing
+    interval: 1m
+    input_series:
+      - series: 'election_schedule_skipped_total{job="shop", instance="a", method="send"}'
+        values: "9x20 18x4"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ElectionJobSkipped
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: info}
+            exp_annotations:
+              summary: send in shop has skipped a firing
+              description: A run has lasted past the next due time.
+              runbook: docs/howto/monitor.md#electionjobskipped
+      - eval_time: 18m
+        alertname: ElectionJobSkipped
+        exp_alerts: []
+      - eval_time: 23m
+        alertname: ElectionJobSkipped
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: info}
+            exp_annotations:
+              summary: send in shop has skipped a firing
+              description: A run has lasted past the next due time.
+              runbook: docs/howto/monitor.md#electionjobskipped
+
   - name: A job has been paused for two hours
     interval: 1m
     input_series:

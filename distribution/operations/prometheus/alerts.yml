@@ -327,6 +327,18 @@ groups:
           description: "The firing is not caught up."
           runbook: docs/howto/monitor.md#electionjobmissed
 
+      - alert: ElectionJobSkipped
+        # Some jobs are meant to outlast their interval.
+        expr: >-
+          sum by (job, method) (increase(election_schedule_skipped_total[15m]) > 0
+          or (election_schedule_skipped_total > 0 unless last_over_time(election_schedule_skipped_total[1h] offset 15m)))
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.method }} in {{ $labels.job }} has skipped a firing"
+          description: "A run has lasted past the next due time."
+          runbook: docs/howto/monitor.md#electionjobskipped
+
       - alert: ElectionJobPaused
         expr: max by (job, method) (election_schedule_paused) > 0
         for: 2h

@@ -60,6 +60,7 @@ class PrometheusRulesIT {
           "election_schedule_failed_total",
           "election_schedule_abandoned_total",
           "election_schedule_missed_total",
+          "election_schedule_skipped_total",
           "election_schedule_lateness_seconds_(count|sum|max)",
           "election_schedule_duration_seconds_(count|sum|max)",
           "election_lock_wait_seconds_count",
@@ -114,7 +115,9 @@ class PrometheusRulesIT {
     String page = OperationsFiles.documentation("howto/monitor.md");
     for (JsonNode alert : alerts()) {
       String name = alert.get("alert").textValue();
-      assertThat(alert.at("/labels/severity").textValue()).as(name).isIn("critical", "warning");
+      assertThat(alert.at("/labels/severity").textValue())
+          .as(name)
+          .isIn("critical", "warning", "info");
       assertThat(alert.at("/annotations/runbook").textValue())
           .isEqualTo("docs/howto/monitor.md#" + name.toLowerCase(Locale.ROOT));
       assertThat(page).as("the page has a heading for %s", name).contains("\n### " + name + "\n");

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,6 +236,13 @@ public final class CallStop {
 
   synchronized @Nullable Thread thread() {
     return thread;
+  }
+
+  /** Returns the thread that works for the call or for an inner call, if there is one. */
+  public Optional<Thread> worker() {
+    return atWork(each -> each.outermost.equals(call)).stream()
+        .flatMap(each -> Stream.ofNullable(each.thread()))
+        .findFirst();
   }
 
   /** Returns the calls at work that match, and of each thread the outer ones first. */

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempt 1 or more for a run; otherwise 0
  * @param duration the mean of its runs; null if no run was seen to end
  * @param detail the exception with its root cause, the application's first frames and the trace id,
- *     or the cause of a miss or an abandonment; otherwise empty
+ *     or the cause of a miss or an abandonment; otherwise empty. It begins like {@code skipped 9
+ *     firings} if those fell due during the run
  * @param login the operator of an action; empty if unknown
  */
 public record JobHistoryEvent(

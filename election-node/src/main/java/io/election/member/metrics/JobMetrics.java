@@ -39,6 +39,24 @@ public interface JobMetrics {
     /** Returns how many runs this replica has abandoned, or has lost to an operator. */
     long abandoned();
 
+    /**
+     * Returns how many firings were skipped, because they fell due during a run.
+     *
+     * @since 3.0
+     */
+    default long skipped() {
+      return 0;
+    }
+
+    /**
+     * Returns how long the oldest present run on this replica has lasted; zero if there is none.
+     *
+     * @since 3.0
+     */
+    default Duration oldestRun() {
+      return Duration.ZERO;
+    }
+
     /** Returns when the latest successful run ended, on any replica. */
     Optional<Instant> lastSuccess();
 

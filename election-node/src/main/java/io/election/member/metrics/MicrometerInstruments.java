@@ -114,6 +114,8 @@ public class MicrometerInstruments implements Instruments {
             List.of(
                 "overdue",
                 "missed",
+                "skipped",
+                "oldest.run",
                 "failed",
                 "abandoned",
                 "paused",
@@ -198,6 +200,15 @@ public class MicrometerInstruments implements Instruments {
         .register(registry);
     FunctionCounter.builder("election.schedule.abandoned", runs, JobMetrics.Runs::abandoned)
         .description("Runs that this replica abandoned, or lost to an operator")
+        .tag("method", job)
+        .register(registry);
+    FunctionCounter.builder("election.schedule.skipped", runs, JobMetrics.Runs::skipped)
+        .description("Cron firings that fell due during a run, and did not run")
+        .tag("method", job)
+        .register(registry);
+    Gauge.builder("election.schedule.oldest.run", () -> runs.oldestRun().toNanos() / 1e9)
+        .description("How long the oldest present run on this replica has lasted")
+        .baseUnit("seconds")
         .tag("method", job)
         .register(registry);
     Gauge.builder("election.schedule.paused", runs::pausedJobs)

@@ -3,6 +3,7 @@ package io.election.tasks.internal;
 import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobHistoryEvent.Kind;
+import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.tasks.schedule.JobEvent;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,35 @@ public final class HistoryRecorder {
 
   private record Sum(Begun first, int count, long totalNanos, long endedNanos) {}
 
+  /**
+   * The run that has begun last. Most of its skipped firings are known only after its end, whose
+   * event is then replaced. They stand in its detail, since version 2.0 would drop another kind of
+   * event or a further field.
+   */
+  private record Latest(Instant due, int skipped, @Nullable JobHistoryEvent end) {
+    Optional<JobHistoryEvent> shown() {
+      if (end == null || skipped == 0) {
+        return Optional.ofNullable(end);
+      }
+      String note = "skipped " + skipped + (skipped == 1 ? " firing" : " firings");
+      // The package of an exception says less than the frames and the trace id at the end.
+      int excess = note.length() + "; ".length() + end.detail().length() - JobRecord.LONGEST_TEXT;
+      String rest = excess > 0 ? "…" + end.detail().substring(excess + 1) : end.detail();
+      return Optional.of(
+          new JobHistoryEvent(
+              end.kind(),
+              end.time(),
+              end.firstDue(),
+              end.due(),
+              end.count(),
+              end.replica(),
+              end.attempt(),
+              end.duration(),
+              rest.isEmpty() ? note : note + "; " + rest,
+              ""));
+    }
+  }
+
   private final JobPlatform platform;
   private final boolean isFrequent;
   private final Sink sink;
@@ -48,6 +79,7 @@ public final class HistoryRecorder {
   private JobHistory seen = JobHistory.EMPTY;
   private JobEvent.@Nullable CaughtUp caughtUp;
   private @Nullable Sum sum;
+  private @Nullable Latest latest;
   private long missed;
 
   HistoryRecorder(JobPlatform platform, boolean isFrequent, Sink sink) {
@@ -63,6 +95,11 @@ public final class HistoryRecorder {
         Instant due = run.claim().due();
         Instant first = caughtUp != null && caughtUp.due().equals(due) ? caughtUp.first() : due;
         runs.put(run.request(), new Begun(run.claim(), first, run.atNanos(), true));
+        latest = new Latest(due, 0, null);
+      }
+      case JobEvent.Skipped skips when latest != null && latest.due().equals(skips.run()) -> {
+        latest = new Latest(skips.run(), latest.skipped() + skips.count(), latest.end());
+        latest.shown().ifPresent(this::add);
       }
       case JobEvent.StartedUnrecorded run -> {
         Claim claim = new Claim(run.due(), null, 1, "", 0, platform.wall());
@@ -131,7 +168,10 @@ public final class HistoryRecorder {
                 mean,
                 error,
                 "");
-    if (run.isRecorded()) {
+    if (latest != null && latest.due().equals(claim.due()) && run.isRecorded()) {
+      latest = new Latest(claim.due(), latest.skipped(), event);
+      latest.shown().ifPresent(this::add);
+    } else if (run.isRecorded()) {
       add(event);
     } else {
       remember(event);

@@ -80,7 +80,7 @@ final class JobLog {
           warn.accept(
               "does not run until a replica that has it leads "
                   + spec.election()
-                  + "; if another service or role uses that election, give each its own name");
+                  + "; if another service or role uses that election, give the job a named election or make it @Exclusive");
       case JobEvent.Problem problem -> {
         if (isToBeNamed(id, problem.text().isPresent())) {
           problem.text().ifPresentOrElse(warn, () -> info.accept("is on schedule again"));

@@ -394,12 +394,14 @@ final class FiringPlan {
     if (schedule instanceof Interval interval) {
       return interval.countsFromEnd() ? planAfter(record, ended, null) : record;
     }
-    Instant covered = lastDue(record).plus(duration);
+    Instant due = lastDue(record);
+    Instant covered = due.plus(duration);
     Instant next = record.nextDue();
     if (next == null || next.isAfter(covered) || spec.mayOverlap() || !isScheduled(record)) {
       return record;
     }
-    events.accept(new JobEvent.Skipped(next, times(record).latest(next, covered)));
+    Instant last = times(record).latest(next, covered);
+    events.accept(new JobEvent.Skipped(next, last, count(times(record), next, last), due));
     return planAfter(record, covered, null);
   }
 

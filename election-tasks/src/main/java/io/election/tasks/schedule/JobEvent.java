@@ -56,8 +56,13 @@ public sealed interface JobEvent {
   /** This replica skips a firing without a record, and knows no other leader (rule J3). */
   record MissedUnrecorded(Instant due, long total, boolean warns) implements JobEvent {}
 
-  /** These firings fell into a run of the job (rule J7). */
-  record Skipped(Instant first, Instant last) implements JobEvent {}
+  /**
+   * These firings fell into a run of the job (rule J7).
+   *
+   * @param count at most 1,000; zero if the end of the run reports them again
+   * @param run the due time of that run
+   */
+  record Skipped(Instant first, Instant last, int count, Instant run) implements JobEvent {}
 
   /** A leader without records may have run these firings, so they are not caught up. */
   record LeftToUnmarked(Instant first, Instant last) implements JobEvent {}

@@ -205,6 +205,7 @@ final class OverdueCheck {
       return "its retry has not begun: no replica leads, or the leader lacks retryDelay"
           + " or a free scheduler thread";
     }
-    return "no replica leads, or the leader lacks the job or a free scheduler thread";
+    return "no replica leads, or the leader lacks the job or a free scheduler thread"
+        + "; if only some replicas have the job, give it a named election or make it @Exclusive";
   }
 }

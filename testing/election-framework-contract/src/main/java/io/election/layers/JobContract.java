@@ -54,6 +54,9 @@ public abstract class JobContract {
   /** Reads the metric of missed firings for the method of {@link JobWork} with this name. */
   protected abstract long missedFirings(String method);
 
+  /** Reads the meter {@code election.schedule.NAME} of the job {@link JobWork#SECOND}. */
+  protected abstract double meterOfSecond(String name);
+
   /** Whether the framework can begin a run at any time. */
   protected boolean firesOnDemand() {
     return false;
@@ -121,6 +124,34 @@ public abstract class JobContract {
       await(() -> missedFirings(YEARLY) > 0);
       assertThat(runs(YEARLY)).isEmpty();
     }
+  }
+
+  /** Rules J7 and J28. */
+  @Test
+  public void slowRunShowsItsAgeAndThenTheFiringsThatItHasSkipped() {
+    String id = record(SECOND).id();
+    double before = meterOfSecond("skipped");
+    CompletableFuture<LeaderCall> begun = new CompletableFuture<>();
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    bean(JobWork.class)
+        .inNextRun(
+            () -> {
+              begun.complete(LeaderCall.current());
+              end.join();
+            });
+    Optional<Instant> due = begun.join().due();
+    try {
+      await(() -> meterOfSecond("oldest.run") > 2);
+    } finally {
+      end.complete(null);
+    }
+
+    await(() -> meterOfSecond("skipped") >= before + 2);
+    assertThat(bean(ElectionAdmin.class).history(id).events())
+        .filteredOn(event -> due.equals(Optional.ofNullable(event.due())))
+        .singleElement()
+        .matches(event -> event.detail().matches("skipped \\d+ firings"));
+    await(() -> meterOfSecond("oldest.run") == 0);
   }
 
   /** The store of these tests implements only the methods of version 0.3.0. */

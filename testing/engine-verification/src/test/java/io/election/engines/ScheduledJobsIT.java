@@ -22,6 +22,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,6 +157,25 @@ class ScheduledJobsIT {
         .extracting(Verdict::fate)
         .contains(Fate.RAN)
         .isSubsetOf(Fate.RAN, Fate.MERGED);
+  }
+
+  @Test
+  void replicaOfTheReleaseKeepsTheSkippedFiringsInAHistory(@TempDir Path build) throws Exception {
+    Path old =
+        new JobApplications(build, LastRelease.checkout(), List.of("election")).jar("election");
+    Supplier<String> history =
+        () -> replicas.database().primary().ask("SELECT events FROM election_job_history");
+    JobReplica slow = replicas.start(jar, "work.millis=5000");
+    slow.awaitOutput("skips its firings");
+    slow.stop();
+    List<String> written = history.get().lines().toList();
+    assertThat(written).anyMatch(event -> event.contains("\"detail\":\"skipped "));
+
+    JobReplica released = replicas.start(old);
+    released.awaitOutput("ENDED");
+    released.stop();
+
+    assertThat(history.get().lines()).containsAll(written).hasSizeGreaterThan(written.size());
   }
 
   @ParameterizedTest(name = "{0} database")

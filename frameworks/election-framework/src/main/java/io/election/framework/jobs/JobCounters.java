@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class JobCounters implements JobMetrics.Runs {
 
   final AtomicLong missed = new AtomicLong();
+  private final AtomicLong skipped = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong abandoned = new AtomicLong();
   final Set<ScheduledJob> jobs = ConcurrentHashMap.newKeySet(1);
@@ -37,6 +38,7 @@ final class JobCounters implements JobMetrics.Runs {
     switch (event) {
       case JobEvent.Missed firings -> missed.addAndGet(firings.count());
       case JobEvent.MissedUnrecorded _ -> missed.incrementAndGet();
+      case JobEvent.Skipped firings -> skipped.addAndGet(firings.count());
       case JobEvent.Failed _ -> failed.incrementAndGet();
       case JobEvent.Abandoned _, JobEvent.Stopped _ -> abandoned.incrementAndGet();
       case JobEvent.Lost lost when lost.isByOperator() -> abandoned.incrementAndGet();
@@ -48,7 +50,6 @@ final class JobCounters implements JobMetrics.Runs {
           JobEvent.FailedAttempt _,
           JobEvent.Queued _,
           JobEvent.CaughtUp _,
-          JobEvent.Skipped _,
           JobEvent.LeftToUnmarked _,
           JobEvent.Rescheduled _,
           JobEvent.Inherited _,
@@ -65,6 +66,19 @@ final class JobCounters implements JobMetrics.Runs {
   @Override
   public long abandoned() {
     return abandoned.get();
+  }
+
+  @Override
+  public long skipped() {
+    return skipped.get();
+  }
+
+  @Override
+  public Duration oldestRun() {
+    return jobs.stream()
+        .map(ScheduledJob::oldestRun)
+        .max(Duration::compareTo)
+        .orElse(Duration.ZERO);
   }
 
   @Override

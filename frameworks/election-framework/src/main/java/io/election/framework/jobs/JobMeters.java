@@ -61,7 +61,7 @@ final class JobMeters {
       QueuedLogger.create()
           .log(
               Level.WARNING,
-              "more than 1,000 jobs have their own meters, which take memory and 12 time series for each job; set "
+              "more than 1,000 jobs have their own meters, which take memory and 14 time series for each job; set "
                   + KEY
                   + "=summed to add up those of jobs in code, or =each to keep them");
     }

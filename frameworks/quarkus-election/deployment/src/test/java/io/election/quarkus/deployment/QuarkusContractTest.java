@@ -167,6 +167,7 @@ class QuarkusContractTest extends IntervalJobContract {
   static class Shown implements Instruments.Factory {
 
     final Map<String, LongSupplier> missed = new ConcurrentHashMap<>();
+    final Map<String, Runs> runs = new ConcurrentHashMap<>();
 
     @Override
     public Instruments measure(int nodeId, List<Member> peers) {
@@ -176,6 +177,11 @@ class QuarkusContractTest extends IntervalJobContract {
     @Override
     public void showMissedFirings(String job, LongSupplier count) {
       missed.put(job, count);
+    }
+
+    @Override
+    public void showRuns(String job, Runs figures) {
+      runs.put(job, figures);
     }
   }
 

@@ -10,6 +10,7 @@ import io.election.layers.DemandedJobContract;
 import io.election.layers.JobBackend;
 import io.election.layers.JobContract;
 import io.election.layers.JobWork;
+import io.election.member.metrics.JobMetrics;
 import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
@@ -89,6 +90,13 @@ class QuarkusJobContractTest extends DemandedJobContract {
   @Override
   protected <T> T bean(Class<T> type) {
     return Arc.container().select(type).get();
+  }
+
+  @Override
+  protected double meterOfSecond(String name) {
+    JobMetrics.Runs runs =
+        bean(QuarkusContractTest.Shown.class).runs.get(Work.class.getName() + "#" + JobWork.SECOND);
+    return name.equals("skipped") ? runs.skipped() : runs.oldestRun().toNanos() / 1e9;
   }
 
   @Override
