@@ -38,6 +38,9 @@ final class DatabaseCall {
   /** For the running thread only. */
   private @Nullable HeldConnection held;
 
+  /** For the running thread only. */
+  private boolean onlyPrepares;
+
   private volatile boolean wasAutoCommit;
 
   // The rest is guarded by this.
@@ -56,6 +59,11 @@ final class DatabaseCall {
   /** Something that is done with a connection. */
   interface Work<T> {
     T with(DatabaseCall call) throws SQLException;
+  }
+
+  /** Ends work whose first statement has been prepared. */
+  private static final class Prepared extends SQLException {
+    private static final long serialVersionUID = 1L;
   }
 
   /** Makes a value of a JDBC object. */
@@ -79,7 +87,7 @@ final class DatabaseCall {
     HeldConnection own = connect(source);
     SQLException failure = null;
     try {
-      claim(own);
+      claimOrSettle(own);
       held = own;
       return inAutoCommit(own, work);
     } catch (SQLException | UndeclaredThrowableException wrapped) {
@@ -105,6 +113,21 @@ final class DatabaseCall {
         // An interrupt would close the file of an embedded database.
         Thread.interrupted();
       }
+    }
+  }
+
+  /**
+   * A wrapper such as P6Spy has already used the connection. Hikari then rolls it back when it
+   * returns, and would lose the schema that it has set in a new session.
+   */
+  private void claimOrSettle(HeldConnection own) throws SQLException {
+    try {
+      claim(own);
+    } catch (SQLException unwanted) {
+      if (DriverInternals.isInPostgreSqlTransaction(own.physical())) {
+        inAutoCommit(own, _ -> true);
+      }
+      throw unwanted;
     }
   }
 
@@ -189,6 +212,9 @@ final class DatabaseCall {
       Step<PreparedStatement, T> execution)
       throws SQLException {
     try (PreparedStatement statement = connection().prepareStatement(sql)) {
+      if (onlyPrepares) {
+        throw new Prepared();
+      }
       if (!mayBeNamed) {
         DriverInternals.keepUnnamed(statement, physical());
       }
@@ -206,6 +232,18 @@ final class DatabaseCall {
       }
     } catch (UndeclaredThrowableException wrapped) {
       throw SqlFailures.ofDriver(wrapped);
+    }
+  }
+
+  /** Shows the first statement of some work to the pool's filters, and runs none. */
+  void prepareFirstOf(Work<?> work) throws SQLException {
+    onlyPrepares = true;
+    try {
+      work.with(this);
+    } catch (Prepared _) {
+      // No filter has rejected it.
+    } finally {
+      onlyPrepares = false;
     }
   }
 

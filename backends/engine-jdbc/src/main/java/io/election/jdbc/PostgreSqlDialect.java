@@ -426,7 +426,8 @@ final class PostgreSqlDialect extends Dialect {
             return Optional.of(reader.apply(statement));
           });
     } catch (SQLException failure) {
-      if (SqlFailures.mayBeOfPreparing(failure)) {
+      // The filter allows no two statements in one text.
+      if (SqlFailures.mayBeOfPreparing(failure) || DruidWall.hasRejected(failure)) {
         prepared.distrust(call);
       } else if (!SqlFailures.isOfValue(failure)) {
         throw failure;

@@ -134,6 +134,9 @@ final class SqlFailures {
   }
 
   static LeaseException of(SQLException failure, String contents) {
+    if (DruidWall.hasRejected(failure)) {
+      return DruidWall.refusal(failure, contents);
+    }
     if (isOfConnection(failure)) {
       return new LeaseException(NO_ANSWER + words(failure) + BROKEN, failure);
     }
@@ -176,7 +179,7 @@ final class SqlFailures {
    * that too.
    */
   static boolean forbidsCreation(SQLException failure) {
-    return isDenied(failure) || has(failure, "P0001", "0A000");
+    return isDenied(failure) || has(failure, "P0001", "0A000") || DruidWall.hasRejected(failure);
   }
 
   /** Whether the table is another one of the same name. */
@@ -312,7 +315,7 @@ final class SqlFailures {
   }
 
   /** Each {@link SQLException} among the failure and its causes, from the outermost one. */
-  private static Stream<SQLException> causes(Throwable failure) {
+  static Stream<SQLException> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(MOST_CAUSES)
         .filter(SQLException.class::isInstance)

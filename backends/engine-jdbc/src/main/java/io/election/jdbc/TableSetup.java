@@ -155,7 +155,8 @@ final class TableSetup {
   /**
    * Waits a moment for the result of {@link #begin}.
    *
-   * @throws IllegalArgumentException if the database is not supported; the threads are then closed
+   * @throws IllegalArgumentException if the database is not supported, or the pool rejects our
+   *     statements; the threads are then closed
    */
   void requireSupported(Future<?> firstLook, String alternative) {
     try {
@@ -169,6 +170,9 @@ final class TableSetup {
                 + "; name another data source in election.jdbc.datasource, or "
                 + alternative,
             failure);
+      } else if (failure.getCause() instanceof SQLException cause && DruidWall.hasRejected(cause)) {
+        threads.close();
+        throw new IllegalArgumentException(worded(cause).getMessage(), failure);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -244,7 +248,7 @@ final class TableSetup {
         failure instanceof Unusable || failure instanceof Dialect.Unsupported
             ? SqlFailures.worded(String.valueOf(failure.getMessage()), failure)
             : SqlFailures.of(failure, kind.contents());
-    if (kind.isLeases()) {
+    if (kind.isLeases() || (worded.isPermanent() && DruidWall.hasRejected(failure))) {
       return worded;
     }
     // A table that was dropped may be in a restore.
@@ -431,6 +435,7 @@ final class TableSetup {
     Table table = pinned.get();
     if (table == null) {
       table = locate(call);
+      DruidWall.requireWrites(call, table, kind);
     }
     return isThere(call, table) ? pin(call, table) : table;
   }

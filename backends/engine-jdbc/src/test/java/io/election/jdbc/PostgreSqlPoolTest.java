@@ -2,6 +2,7 @@ package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.p6spy.engine.spy.P6DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,31 @@ class PostgreSqlPoolTest extends PoolContract {
 
     assertThat(column(url, "SELECT schemaname FROM pg_tables WHERE tablename = 'election_lease'"))
         .containsExactly(sales);
+    assertIntact(pool, 1, false);
+  }
+
+  /** P6Spy reads the metadata of each connection, after which Hikari rolls it back. */
+  @Test
+  void uncommittedSchemaSurvivesACallThatIsGivenUp() throws Exception {
+    DataSource pool = inSales(Pool.HIKARI, url, 1, false);
+    CompletableFuture<Void> borrowed = new CompletableFuture<>();
+    CompletableFuture<Void> givenUp = new CompletableFuture<>();
+    DataSource slow =
+        new DelegatingDataSource(new P6DataSource(pool)) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            Connection connection = super.getConnection();
+            borrowed.complete(null);
+            givenUp.join();
+            return connection;
+          }
+        };
+    LeaseTable table = table(slow, PATIENT);
+    eventually(borrowed::isDone);
+
+    table.close();
+    givenUp.complete(null);
+
     assertIntact(pool, 1, false);
   }
 

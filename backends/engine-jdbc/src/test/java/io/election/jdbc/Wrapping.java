@@ -1,8 +1,10 @@
 package io.election.jdbc;
 
+import com.p6spy.engine.spy.P6DataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
+import net.ttddyy.dsproxy.support.ProxyDataSourceBuilder;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -12,6 +14,8 @@ enum Wrapping {
   NONE,
   LAZY,
   TRANSACTION_AWARE,
+  /** P6Spy and datasource-proxy, around Spring's two. */
+  OBSERVED,
   /** Hides the pool, which then stands for any other one, such as an application server's. */
   OPAQUE;
 
@@ -20,6 +24,8 @@ enum Wrapping {
       case NONE -> pool;
       case LAZY -> new LazyConnectionDataSourceProxy(pool);
       case TRANSACTION_AWARE -> new TransactionAwareDataSourceProxy(LAZY.around(pool));
+      case OBSERVED ->
+          new P6DataSource(ProxyDataSourceBuilder.create(TRANSACTION_AWARE.around(pool)).build());
       case OPAQUE ->
           new AbstractDataSource() {
             @Override
