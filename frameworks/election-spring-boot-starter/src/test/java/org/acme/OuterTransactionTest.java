@@ -21,11 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.acme.WrappedDataSourceTest.Wrapper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEventPublisher;
@@ -196,6 +199,20 @@ class OuterTransactionTest {
 
     assertThat(logged(output, REMEDY)).isEmpty();
     assertThat(snapshots.opened).hasValue(before);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PROXY", "P6SPY", "TELEMETRY"})
+  void lockOpensNoLazyConnectionBehindAWrapper(Wrapper wrapper) {
+    DataSource lazy = new LazyConnectionDataSourceProxy(snapshots);
+
+    inTransactionOf(
+        wrapper.around(lazy),
+        () -> {
+          int before = snapshots.opened.get();
+          shop.sell(() -> {});
+          assertThat(snapshots.opened).hasValue(before);
+        });
   }
 
   @Test

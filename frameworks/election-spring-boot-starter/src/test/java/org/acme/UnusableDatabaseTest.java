@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.acme.WrappedDataSourceTest.Wrapper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A database that can never work fails the start, or else turns health down. */
@@ -95,6 +98,27 @@ class UnusableDatabaseTest {
     assertThat(context.getBean(SilentAtFirst.class).answers.complete(null)).isTrue();
 
     awaitDown(monitor);
+  }
+
+  static class Wrapped {
+    final SilentAtFirst silent = new SilentAtFirst();
+
+    @Bean
+    DataSource database() {
+      DataSource outermost = silent;
+      for (Wrapper wrapper :
+          List.of(Wrapper.PROXY, Wrapper.LAZY, Wrapper.P6SPY, Wrapper.TELEMETRY)) {
+        outermost = wrapper.around(outermost);
+      }
+      return outermost;
+    }
+  }
+
+  @Test
+  void silentDatabaseBehindWrappersDoesNotHoldUpTheStart() {
+    var context = contexts.start(List.of(Contexts.Real.class, Wrapped.class));
+
+    assertThat(context.getBean(Wrapped.class).silent.answers.complete(null)).isTrue();
   }
 
   private static void awaitDown(ElectionMonitor monitor) {

@@ -3,6 +3,8 @@ package io.election.framework;
 import io.election.framework.internal.DatabaseUrl;
 import io.election.member.keys.StartRefusedException;
 import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -29,21 +31,31 @@ final class SharedDatabaseCheck {
     }
   }
 
-  /** A login to an unreachable server would hold up the start. */
+  /**
+   * A login to an unreachable server would hold up the start. Some wrappers unwrap to themselves,
+   * and have a getter for their target instead.
+   */
   private static boolean namesAnotherDatabase(DataSource database) {
-    for (Method getter : database.getClass().getMethods()) {
-      if (getter.getName().matches("get(JdbcUrl|Url|TargetDataSource)")
-          && getter.getParameterCount() == 0) {
-        try {
-          Object value = getter.invoke(database);
-          return value instanceof DataSource target
-              ? namesAnotherDatabase(target)
-              : value instanceof String url && url.matches("jdbc:(postgresql|mysql|mariadb):.*");
-        } catch (ReflectiveOperationException hidden) {
-          return false;
-        }
-      }
+    Stream<Object> properties =
+        Stream.of(database.getClass().getMethods())
+            .filter(getter -> getter.getName().matches("get(JdbcUrl|Url|(Target)?DataSource)"))
+            .filter(getter -> getter.getParameterCount() == 0)
+            .flatMap(getter -> valueOf(getter, database).stream());
+    return Stream.concat(properties, DatabaseUrl.unwrapped(database).stream())
+        .filter(value -> !value.equals(database))
+        .anyMatch(
+            value ->
+                value instanceof DataSource target
+                    ? namesAnotherDatabase(target)
+                    : value instanceof String url
+                        && url.matches("jdbc:(postgresql|mysql|mariadb):.*"));
+  }
+
+  private static Optional<Object> valueOf(Method getter, DataSource database) {
+    try {
+      return Optional.ofNullable(getter.invoke(database));
+    } catch (ReflectiveOperationException hidden) {
+      return Optional.empty();
     }
-    return false;
   }
 }

@@ -67,9 +67,13 @@ final class JdbcTransactions {
 
   /** A template or a transaction-aware data source wraps the connection that it lends. */
   private static boolean isInOpen(Connection connection) {
-    return open().stream()
-            .anyMatch(holder -> connection.equals(((ConnectionHolder) holder).getConnection()))
-        || (connection instanceof ConnectionProxy proxy && isInOpen(proxy.getTargetConnection()));
+    List<Connection> owned =
+        open().stream().map(holder -> ((ConnectionHolder) holder).getConnection()).toList();
+    return !owned.isEmpty()
+        && (owned.contains(connection)
+            || Wrappers.all(connection, ConnectionProxy.class, ConnectionProxy::getTargetConnection)
+                .anyMatch(
+                    proxy -> owned.contains(proxy) || owned.contains(proxy.getTargetConnection())));
   }
 
   /** Tells {@code Fence.commit} which connections Spring commits. It also loads without Spring. */

@@ -25,7 +25,7 @@ import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -39,37 +39,40 @@ import org.springframework.util.ReflectionUtils;
  * after all synchronizations, so it also covers a fenced call from one of those. Loaded only where
  * {@code spring-jdbc} is.
  */
-final class SpringTransactionHook implements TransactionHook, TransactionExecutionListener {
+final class SpringTransactionHook implements TransactionHook {
 
   private static final String ROUTED =
       "the data source of @Fenced is an AbstractRoutingDataSource, and the fence is raised only in its default target";
   private static final String REMEDY = "; use JdbcFences on each other target";
 
   private final DataSource database;
-  private final JdbcTemplate jdbc;
+
+  /** The data sources under which the managers bind their transactions. */
+  private final Set<DataSource> managed = new LinkedHashSet<>();
 
   /** The key is the connection holder, which lasts for one transaction and is suspended with it. */
   private final Map<Object, Set<Fence>> enlisted = Collections.synchronizedMap(new WeakHashMap<>());
 
   private SpringTransactionHook(DataSource database) {
     this.database = database;
-    this.jdbc = new JdbcTemplate(database);
   }
 
   /** Listens to each transaction manager of the data source; empty if there is none. */
   static Optional<TransactionHook> install(BeanFactory beans, DataSource database) {
     SpringTransactionHook hook = new SpringTransactionHook(database);
-    boolean isInstalled = false;
     for (TransactionManager bean : beans.getBeanProvider(TransactionManager.class)) {
-      if (bean instanceof ConfigurableTransactionManager manager && hook.isServedBy(manager)) {
+      if (bean instanceof ConfigurableTransactionManager manager
+          && dataSourceOf(manager).orElse(null) instanceof DataSource own
+          && joins(database, own)) {
         // A copy, since another thread may be reading the list.
         List<TransactionExecutionListener> listeners =
             new ArrayList<>(manager.getTransactionExecutionListeners());
-        listeners.add(hook);
+        listeners.add(hook.new Listener(own));
         manager.setTransactionExecutionListeners(listeners);
-        isInstalled = true;
+        hook.managed.add(own);
       }
     }
+    boolean isInstalled = !hook.managed.isEmpty();
     if (isInstalled && hook.routing() != null) {
       QueuedLogger.create()
           .log(Level.WARNING, ROUTED + "; a fenced transaction on another database fails" + REMEDY);
@@ -77,8 +80,17 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
     return isInstalled ? Optional.of(hook) : Optional.empty();
   }
 
-  private boolean isServedBy(TransactionManager manager) {
-    return dataSourceOf(manager).filter(database::equals).isPresent();
+  /**
+   * Returns whether a data source writes in the transactions of a manager's. Of all wrappers, only
+   * the transaction-aware one lends the connection that its target has in a transaction.
+   */
+  static boolean joins(DataSource database, Object managed) {
+    return database.equals(managed)
+        || Wrappers.all(
+                database,
+                TransactionAwareDataSourceProxy.class,
+                TransactionAwareDataSourceProxy::getTargetDataSource)
+            .anyMatch(proxy -> managed.equals(proxy.getTargetDataSource()));
   }
 
   /** The managers for JDBC, JPA and Hibernate have this getter, but share no type for it. */
@@ -91,35 +103,50 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
 
   @Override
   public boolean enlist(Fence fence) {
-    Object holder = TransactionSynchronizationManager.getResource(database);
-    if (holder == null) {
-      return false;
+    boolean isBound = false;
+    for (DataSource own : managed) {
+      Object holder = TransactionSynchronizationManager.getResource(own);
+      if (holder != null) {
+        enlisted.computeIfAbsent(holder, key -> new LinkedHashSet<>()).add(fence);
+        isBound = true;
+      }
     }
-    enlisted.computeIfAbsent(holder, key -> new LinkedHashSet<>()).add(fence);
-    return TransactionSynchronizationManager.isActualTransactionActive()
+    return isBound
+        && TransactionSynchronizationManager.isActualTransactionActive()
         && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
   }
 
-  @Override
-  public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-    if (failure == null) {
-      FencedScope.enlistTransaction();
-    }
-  }
+  /** Listens to the transactions of one manager. */
+  private final class Listener implements TransactionExecutionListener {
+    private final DataSource own;
+    private final JdbcTemplate jdbc;
 
-  /** The manager rolls back after an exception. A savepoint is no new transaction. */
-  @Override
-  public void beforeCommit(TransactionExecution transaction) {
-    Object holder = TransactionSynchronizationManager.getResource(database);
-    Set<Fence> fences = transaction.isNewTransaction() ? enlisted.remove(holder) : null;
-    if (fences != null) {
-      jdbc.execute(
-          (Connection connection) -> {
-            for (Fence fence : fences) {
-              check(fence, connection);
-            }
-            return true;
-          });
+    Listener(DataSource own) {
+      this.own = own;
+      this.jdbc = new JdbcTemplate(own);
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+      if (failure == null) {
+        FencedScope.enlistTransaction();
+      }
+    }
+
+    /** The manager rolls back after an exception. A savepoint is no new transaction. */
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+      Object holder = TransactionSynchronizationManager.getResource(own);
+      Set<Fence> fences = transaction.isNewTransaction() ? enlisted.remove(holder) : null;
+      if (fences != null) {
+        jdbc.execute(
+            (Connection connection) -> {
+              for (Fence fence : fences) {
+                check(fence, connection);
+              }
+              return true;
+            });
+      }
     }
   }
 
@@ -137,11 +164,7 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
   }
 
   private @Nullable AbstractRoutingDataSource routing() {
-    DataSource inner = database;
-    while (inner instanceof DelegatingDataSource proxy) {
-      inner = proxy.getTargetDataSource();
-    }
-    return inner instanceof AbstractRoutingDataSource routing ? routing : null;
+    return Wrappers.find(database, AbstractRoutingDataSource.class).orElse(null);
   }
 
   /** Compares this thread's target with that of a new thread, like the one that raises a fence. */

@@ -114,7 +114,7 @@ record TransactionAdvice(ListableBeanFactory beans, Class<?> type, Method method
         // A manager without a data source may delegate to the fence's.
         && manager(transactions, attribute)
             .flatMap(SpringTransactionHook::dataSourceOf)
-            .map(database::equals)
+            .map(managed -> SpringTransactionHook.joins(database, managed))
             .orElse(true);
   }
 
