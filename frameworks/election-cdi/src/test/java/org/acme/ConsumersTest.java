@@ -7,6 +7,7 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
@@ -157,9 +158,14 @@ class ConsumersTest {
         .doesNotContain("OfTopic", "processed()");
   }
 
+  record Sale() {}
+
   static class Ledger {
     @LeaderOnly
     void write(@Observes String entry) {}
+
+    @LeaderOnly
+    void book(@Observes Sale sale) {}
   }
 
   static class Writing {
@@ -175,6 +181,13 @@ class ConsumersTest {
   }
 
   static class UnguardedOfChannels extends Writing {
+    @Inject Event<Sale> sales;
+
+    @Incoming("sales")
+    void forwarding(Sale sale) {
+      sales.fire(sale);
+    }
+
     @Incoming("orders")
     void shared(String text) {
       ledger.write("entry");
@@ -199,7 +212,11 @@ class ConsumersTest {
                 List.of(Ledger.class, UnguardedOfQueue.class, UnguardedOfChannels.class),
                 "mp.messaging.incoming.rates.connector=smallrye-in-memory"))
         .contains(
-            "UnguardedOfQueue.onMessage() would lose", "shared() would lose", "Ledger.write()")
+            "UnguardedOfQueue.onMessage() would lose",
+            "shared() would lose",
+            "Ledger.write()",
+            "forwarding() would lose",
+            "Ledger.book()")
         .doesNotContain("declared()", "recognized()");
   }
 }

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import org.apache.catalina.core.StandardContext;
+import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,6 +32,9 @@ import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.tomcat.TomcatWebServer;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
@@ -129,6 +134,7 @@ class RefusalStatusTest {
   @Import(Jobs.class)
   static class Caller {
     @Autowired Jobs jobs;
+    @Autowired ApplicationContext application;
     @Autowired ApplicationEventPublisher events;
 
     /** An exception would fail the start of this follower. */
@@ -162,6 +168,18 @@ class RefusalStatusTest {
     @GetMapping("/job-after-delay")
     Mono<Void> afterDelay() {
       return Mono.delay(Duration.ofMillis(1)).then(jobs.exportLater());
+    }
+
+    /** Does what Tomcat's manager does, for an application whose start calls a job. */
+    @GetMapping("/deploy")
+    void deploy() {
+      StandardContext added = new StandardContext();
+      added.setPath("/added");
+      added.addLifecycleListener(new Tomcat.FixContextListener());
+      added.addServletContainerInitializer((_, _) -> jobs.export(), null);
+      TomcatWebServer server =
+          (TomcatWebServer) ((WebServerApplicationContext) application).getWebServer();
+      server.getTomcat().getHost().addChild(added);
     }
 
     @GetMapping("/event")
@@ -263,6 +281,7 @@ class RefusalStatusTest {
 
     assertStatuses(output);
     assertThat(get("/outage").statusCode()).isEqualTo(503);
+    assertThat(get("/deploy").statusCode()).isEqualTo(200);
     assertOnlyTheLeaderServesJobs(503, "/job-in-callable");
   }
 
