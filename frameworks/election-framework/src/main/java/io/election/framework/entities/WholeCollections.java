@@ -91,11 +91,12 @@ final class WholeCollections {
     for (Type attribute : attributes) {
       if (attribute instanceof ComponentType parts) {
         addCollections(parts.getSubtypes(), owner, into);
-      } else if (attribute instanceof CollectionType type
-          && type.getKeyOfOwner(owner, session) instanceof Object key) {
+      } else if (attribute instanceof CollectionType type) {
+        Object key = type.getKeyOfOwner(owner, session);
         CollectionPersister role =
             session.getFactory().getMappingMetamodel().getCollectionDescriptor(type.getRole());
-        PersistentCollection<?> collection = context().getCollection(new CollectionKey(role, key));
+        PersistentCollection<?> collection =
+            key == null ? null : context().getCollection(new CollectionKey(role, key));
         if (collection != null) {
           into.add(collection);
         }

@@ -268,8 +268,9 @@ class HeldEntitiesTest {
     rival("insert into Item (id, stock) values (5, 1)");
     Supplier<Boolean> charge =
         () -> {
-          shop.item(5).take();
-          return entities.find(Invoice.class, 1L).paid = true;
+          boolean isCharged = shop.item(5).take();
+          entities.find(Invoice.class, 1L).paid = true;
+          return isCharged;
         };
     Runnable work =
         () -> {
