@@ -16,7 +16,7 @@
     <module.name>election.node</module.name>
     <slow.tests>ElectionNodeTest,CertifiedMembersTest,OperatedMembersTest,PublishedAddressesTest</slow.tests>
     <smoke.its>PlainMembersIT</smoke.its>
-    <medium.tests>LateVolumeTest,PlainMembersIT,RenewedMembersTest</medium.tests>
+    <medium.tests>FirstDirectoryTest,LateVolumeTest,PlainMembersIT,RenewedMembersTest</medium.tests>
   </properties>
 
   <dependencies>

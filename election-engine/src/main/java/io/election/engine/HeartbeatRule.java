@@ -8,8 +8,12 @@ final class HeartbeatRule {
 
   private final NodeState node;
 
+  /** Until then a candidate may count a vote that was given before this process started. */
+  private final long earlierVotesEndNanos;
+
   HeartbeatRule(NodeState node) {
     this.node = node;
+    this.earlierVotesEndNanos = node.now() + node.timings.timeoutMaxNanos();
   }
 
   /** How much of what it is asked for this node would promise (rule D2). */
@@ -26,6 +30,7 @@ final class HeartbeatRule {
     if (!node.record.isDurable()
         || !node.record.coversPromise(promisedNanos)
         || !node.participation.goesByItsId()
+        || couldBreakLostVote(heartbeat)
         || contradicts(heartbeat.sender().nodeId())) {
       return refuse();
     }
@@ -38,6 +43,15 @@ final class HeartbeatRule {
   /** The answer to a leader of an earlier term, which tells it the present one. */
   HeartbeatResponse refuse() {
     return answer(false, 0, 0);
+  }
+
+  /**
+   * B8: a leader that has a lease without this node has no successor yet. So the node may promise,
+   * which makes that leader list its directory.
+   */
+  private boolean couldBreakLostVote(HeartbeatRequest heartbeat) {
+    return node.participation.hasLostVotesUnseen()
+        && (node.now() < earlierVotesEndNanos || !RivalRule.showsALease(heartbeat.sender(), true));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.election.api.Member;
 import io.election.api.transport.ClusterReport;
 import io.election.api.transport.Sender;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Whether this process may take part in elections, and what keeps it from that. */
@@ -15,6 +16,7 @@ final class Participation {
   private final DurableState record;
   private final Acquaintances acquaintances;
   private final Founding founding;
+  private final @Nullable FirstDirectory firstDirectory;
   private @Nullable String toldToStop;
   private @Nullable Supersession supersession;
   private long winnerLeasedUntilNanos = View.NEVER;
@@ -30,12 +32,19 @@ final class Participation {
     this.record = record;
     this.acquaintances = acquaintances;
     this.founding = restored.founding();
+    this.firstDirectory = restored.firstDirectory();
     this.supersession = restored.supersession();
   }
 
   /** B3: whether it has no birth, and must not help to draw one. */
   boolean awaitsInit() {
     return founding == Founding.ON_INIT && members.membership().configuration().birth() == 0;
+  }
+
+  /** B8: whether it has lost a directory that has voted, and its list does not show that. */
+  boolean hasLostVotesUnseen() {
+    return firstDirectory != null
+        && firstDirectory.isReplacedUnseen(members.membership().configuration(), self);
   }
 
   /** B2: null unless another cluster goes on in the place of this node's. */
@@ -105,6 +114,18 @@ final class Participation {
     String disagreement = acquaintances.disagreement();
     if (disagreement != null && members.membership().configuration().birth() == 0) {
       return new Impediment(Impediment.Kind.OTHER_MEMBERS, disagreement);
+    }
+    if (hasLostVotesUnseen()) {
+      return new Impediment(
+          Impediment.Kind.OTHER_DIRECTORY,
+          String.format(
+              Locale.ROOT,
+              "node %d has voted from a directory that is gone, so a vote from this one could repeat a token; start the other voters, whose leader admits it: %s",
+              self.nodeId(),
+              members.membership().configuration().without(self.nodeId()).stream()
+                  .filter(Member::votes)
+                  .map(voter -> "node " + voter.id() + " at " + voter.address())
+                  .collect(Collectors.joining(", "))));
     }
     Impediment asMember = members.membership().impediment(self);
     return asMember == null && awaitsInit()

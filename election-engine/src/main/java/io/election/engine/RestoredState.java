@@ -15,21 +15,28 @@ import org.jspecify.annotations.Nullable;
  *     (rules D8, D10)
  * @param founding when it may found a cluster, if its record has no birth
  * @param supersession what it remembers beside the record (rule B2); null if nothing
+ * @param firstDirectory what it remembers beside its directory (rule B8); null if nothing
  */
 public record RestoredState(
     PersistentState state,
     long quietNanos,
     Founding founding,
-    @Nullable Supersession supersession) {
+    @Nullable Supersession supersession,
+    @Nullable FirstDirectory firstDirectory) {
 
   /** A node that listens before it founds a cluster, and whose cluster is not superseded. */
   public RestoredState(PersistentState state, long quietNanos) {
-    this(state, quietNanos, Founding.AFTER_LISTENING, null);
+    this(state, quietNanos, Founding.AFTER_LISTENING, null, null);
   }
 
   /** The same with what its settings and the file beside its record say. */
   public RestoredState with(Founding allowed, @Nullable Supersession remembered) {
-    return new RestoredState(state, quietNanos, allowed, remembered);
+    return new RestoredState(state, quietNanos, allowed, remembered, firstDirectory);
+  }
+
+  /** Returns the same with what the file beside its directory says. */
+  public RestoredState with(@Nullable FirstDirectory remembered) {
+    return new RestoredState(state, quietNanos, founding, supersession, remembered);
   }
 
   /** B1: whether this node could found a cluster by its own vote, and listens before it does. */

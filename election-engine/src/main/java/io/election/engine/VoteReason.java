@@ -30,7 +30,7 @@ public enum VoteReason {
   /** Rule B2. */
   SUPERSEDED(false, "another cluster has replaced its own"),
 
-  /** Rules C8 and C11. */
+  /** Rules B8, C8 and C11. */
   NOT_ADMITTED(false, "the member list does not name it with this data directory"),
 
   /** Rule B3. */

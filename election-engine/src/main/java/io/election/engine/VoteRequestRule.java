@@ -100,6 +100,10 @@ final class VoteRequestRule {
     if (!node.participation.goesByItsId()) {
       return whyItIsNotTheMember();
     }
+    // The candidate may not know of the terms in which this member has voted.
+    if (node.participation.hasLostVotesUnseen()) {
+      return VoteReason.NOT_ADMITTED;
+    }
     // Its vote could found a second cluster beside the one that it is to join.
     if (node.participation.awaitsInit()) {
       return VoteReason.NOT_FOUNDED;

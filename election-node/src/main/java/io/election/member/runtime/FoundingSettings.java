@@ -44,6 +44,11 @@ public record FoundingSettings(
         initOptions(keys, host, self, endpoint));
   }
 
+  /** B8: with {@code election.bootstrap=true}, any majority of empty directories may vote. */
+  boolean heedsFirstDirectory() {
+    return isOnLoopback && !chosen.equals(Optional.of(Founding.AFTER_LISTENING));
+  }
+
   private static List<String> initOptions(
       Settings keys, Hosting host, Member self, MemberEndpoint endpoint) {
     Optional<String> serversTls = keys.text(MemberEndpoint.TLS_CONFIGURATION);

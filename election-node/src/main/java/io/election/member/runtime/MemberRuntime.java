@@ -146,6 +146,8 @@ public final class MemberRuntime implements AutoCloseable {
       }
       transport = openedTransport = open(transportFactory);
       RandomGenerator random = new SecureRandom();
+      FirstDirectoryFile first =
+          new FirstDirectoryFile(configuration.directory(), configuration.nodeId());
       NodeRecord record;
       try {
         openedStore =
@@ -153,7 +155,9 @@ public final class MemberRuntime implements AutoCloseable {
                 new StoreSwitch(storeFactory, stores, configuration.storeLocation()).open(),
                 configuration.nodeId(),
                 STORE_CLOSES_WITHIN);
-        store = new WatchedStore(openedStore);
+        store =
+            new WatchedStore(
+                configuration.founding().isOnLoopback() ? first.keptBy(openedStore) : openedStore);
         record =
             NodeRecord.countStart(
                 store, configuration, foundingWait.founding(), floor.floor().term(), random);
@@ -177,7 +181,9 @@ public final class MemberRuntime implements AutoCloseable {
       loop =
           new ElectionLoop(
               description,
-              floor.raise(record.restored(), store, configuration.nodeId()),
+              floor
+                  .raise(record.restored(), store, configuration.nodeId())
+                  .with(configuration.founding().heedsFirstDirectory() ? first.read() : null),
               metrics.timed(store),
               new ObservedTransport(metrics.timed(transport), peers),
               metrics.electionMeter(),

@@ -2,12 +2,16 @@ package io.election.simulator;
 
 import static io.election.simulator.Operator.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.election.api.Impediment;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.engine.Founding;
 import io.election.simulator.invariant.Violation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each story breaks a guarantee with {@code election.bootstrap=true}, and none by rule B6. */
+/** Each story breaks a guarantee with {@code election.bootstrap=true}, and none by default. */
 class DefaultFoundingTest {
   private static final int SEEDS = Integer.getInteger("founding.seeds", 5);
   private static final int TIMEOUTS = 20;
@@ -43,7 +47,8 @@ class DefaultFoundingTest {
         story("growth from one to three", 3, SECOND_LEADER, run -> run.loseFounders(1, 1)),
         story("growth from three to seven", 7, SECOND_LEADER, run -> run.loseFounders(3, 2)),
         story("differing first lists", 3, SECOND_LEADER, Run::startWithDifferingLists),
-        story("a missed founding", 3, FALLING_TOKENS, Run::missTheFoundingAndLoseADisk));
+        story("a missed founding", 3, FALLING_TOKENS, Run::missTheFoundingAndLoseADisk),
+        story("a late member's lost disk", 3, FALLING_TOKENS, Run::joinLateAndLoseThatDisk));
   }
 
   private static Arguments story(String name, int nodes, String harm, Consumer<Run> course) {
@@ -73,18 +78,69 @@ class DefaultFoundingTest {
   }
 
   @Test
-  void anyTwoOfThreeElectOnOneMachineInEveryOrder() {
-    for (int first = 1; first <= 3; first++) {
-      for (int step = 1; step <= 2; step++) {
-        Run run = new Run(Site.ONE_MACHINE, 3, first);
-        int second = (first + step - 1) % 3 + 1;
-        int third = 6 - first - second;
-        for (int[] pair : new int[][] {{first, second}, {third, first}, {second, third}}) {
-          run.runOnly(pair);
-          assertThat(run.cluster.leader()).as("%d and %d", pair[0], pair[1]).isPresent();
-        }
-      }
+  void lateMembersThatLoseTheirDisksDoNoHarmOnOneMachine() {
+    for (int seed = 1; seed <= 12 * SEEDS; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      assertThatCode(() -> new LateMemberTrial().run(random, Onlookers.judging()))
+          .as("seed %d", seed)
+          .doesNotThrowAnyException();
     }
+  }
+
+  /** The earlier orders leave the file of node 3, 2 or 1 if only {@code data/node-*} is deleted. */
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, true", "2, true", "0, false"})
+  void anyTwoOfThreeElectOnOneMachineInEveryOrder(int earlier, boolean keepsFirstDirectories) {
+    for (int order = 0; order < 6; order++) {
+      Run run = new Run(Site.ONE_MACHINE, 3, 6L * earlier + order);
+      run.electInEachPair(earlier);
+      run.beginAnew(keepsFirstDirectories);
+      run.electInEachPair(order);
+    }
+  }
+
+  @Test
+  void aLateMemberThatLostItsDiskSaysWhomItWaitsFor() {
+    Run run = new Run(Site.ONE_MACHINE, 3, 1);
+    run.runOnly(1, 2);
+    run.runOnly(2, 3);
+    run.operator.empty(run.cluster.node(3));
+
+    run.runOnly(1, 3);
+
+    assertThat(run.cluster.viewOf(run.cluster.node(3)).impediment())
+        .isNotNull()
+        .extracting(Impediment::inWords, STRING)
+        .contains("another data directory", "node 1 at node-1:7101, node 2 at node-2:7102");
+  }
+
+  @Test
+  void aLateMemberThatLostItsDiskBeforeItsFirstVoteCompletesAMajority() {
+    Run run = new Run(Site.ONE_MACHINE, 5, 1);
+    run.runOnly(1, 2, 3);
+    run.runOnly(1, 4);
+    assertThat(listOf(run.cluster.node(4)).birth()).isNotZero();
+    run.operator.empty(run.cluster.node(4));
+
+    run.runOnly(1, 2, 4);
+
+    assertThat(run.cluster.leader()).isPresent();
+  }
+
+  @Test
+  void aLateMemberCanBeRemovedAndAddedWithAnEmptyDirectory() {
+    Run run = new Run(Site.ONE_MACHINE, 3, 1);
+    run.runOnly(1, 2);
+    run.runOnly(1, 2, 3);
+    long birth = listOf(run.cluster.node(1)).birth();
+    run.operator.remove(birth, 3);
+    run.operator.empty(run.cluster.node(3));
+
+    run.operator.add(birth, 3);
+    run.operator.awaitAllMembers(birth);
+    run.runOnly(1, 3);
+
+    assertThat(run.cluster.leader()).isPresent();
   }
 
   @Test
@@ -145,21 +201,15 @@ class DefaultFoundingTest {
           Setting.drawn(random).ofSize(nodes).preferring(Collections.nCopies(nodes, 1));
       cluster = new SimulatedCluster(setting, random.split(), Onlookers.judging());
       operator = new Operator(cluster);
-      for (SimulatedNode node : cluster.nodes()) {
-        node.founding = () -> foundingOf(node);
+      switch (site) {
+        case BOOTSTRAP_TRUE -> foundClusters(Founding.AFTER_LISTENING);
+        case ONE_MACHINE -> operator.useOneMachine();
+        case SEVERAL_MACHINES -> foundClusters(Founding.byDefault(false, false));
       }
     }
 
-    private Founding foundingOf(SimulatedNode node) {
-      boolean isOnLoopback = site == Site.ONE_MACHINE;
-      boolean hasFoundedNeighbour =
-          isOnLoopback
-              && cluster.nodes().stream()
-                  .filter(other -> other != node)
-                  .anyMatch(other -> other.disk().content().configuration().hasSettledBirth());
-      return site == Site.BOOTSTRAP_TRUE
-          ? Founding.AFTER_LISTENING
-          : Founding.byDefault(isOnLoopback, hasFoundedNeighbour);
+    private void foundClusters(Founding when) {
+      cluster.nodes().forEach(node -> node.foundClusters(when));
     }
 
     /** Runs {@code members init} where the nodes ask for it, and returns the birth. */
@@ -213,24 +263,60 @@ class DefaultFoundingTest {
     }
 
     void missTheFoundingAndLoseADisk() {
+      foundWithoutTheThird();
+      electAndLoseADisk(1, 2, 3);
+    }
+
+    void joinLateAndLoseThatDisk() {
+      foundWithoutTheThird();
+      electAndLoseADisk(2, 3, 1);
+    }
+
+    private void foundWithoutTheThird() {
       if (site == Site.SEVERAL_MACHINES) {
         // The command needs every member, so node 3 can miss only its result.
         operator.init();
       }
+      runOnly(1, 2);
+    }
+
+    /** Two nodes elect, and then one of them runs on an empty disk beside the absent node. */
+    private void electAndLoseADisk(int intact, int lost, int absent) {
       for (int elections = 0; elections < 3; elections++) {
-        runOnly(1, 2);
+        runOnly(intact, lost);
       }
       long token = cluster.viewOf(cluster.leader().orElseThrow()).term();
-      operator.empty(cluster.node(2));
+      operator.empty(cluster.node(lost));
       cluster.judge().lookAway();
-      runOnly(2, 3);
+      runOnly(lost, absent);
       cluster
           .leader()
           .ifPresent(
               leader -> Violation.require(cluster.viewOf(leader).term() > token, "tokens fall"));
       cluster.judge().lookAgain();
-      cluster.node(1).start();
-      operator.awaitLeader(listOf(cluster.node(1)).birth());
+      cluster.node(intact).start();
+      operator.awaitAllMembers(listOf(cluster.node(intact)).birth());
+    }
+
+    /** Starts the nodes in one of the six orders, two at a time. */
+    private void electInEachPair(int order) {
+      int first = order / 2 + 1;
+      int second = (first + order % 2) % 3 + 1;
+      int third = 6 - first - second;
+      for (int[] pair : new int[][] {{first, second}, {third, first}, {second, third}}) {
+        runOnly(pair[0]);
+        cluster.node(pair[1]).start();
+        operator.await(() -> cluster.leader().isPresent(), Arrays.toString(pair) + " elect nobody");
+        operator.waitTimeouts(2);
+      }
+    }
+
+    private void beginAnew(boolean keepsFirstDirectories) {
+      for (SimulatedNode node : cluster.nodes()) {
+        operator.empty(node);
+        node.firstDirectory = keepsFirstDirectories ? node.firstDirectory : null;
+      }
+      cluster.judge().lookAgain();
     }
 
     void endureFaults() {
@@ -278,6 +364,8 @@ class DefaultFoundingTest {
     /** Restarts these nodes, so that they need a new election, and leaves the others down. */
     private void runOnly(int... ids) {
       cluster.nodes().forEach(SimulatedNode::crash);
+      // No message of a stopped node is under way after this.
+      operator.waitTimeouts(TIMEOUTS);
       IntStream.of(ids).forEach(id -> cluster.node(id).start());
       operator.waitTimeouts(TIMEOUTS);
     }

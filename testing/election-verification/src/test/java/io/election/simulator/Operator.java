@@ -87,6 +87,20 @@ final class Operator {
     }
   }
 
+  /** Gives all nodes the defaults, addresses on loopback, and one {@code election.data-dir}. */
+  void useOneMachine() {
+    for (SimulatedNode node : cluster.nodes()) {
+      node.isOnLoopback = true;
+      node.founding = () -> Founding.byDefault(true, hasFoundedNeighbour(node));
+    }
+  }
+
+  private boolean hasFoundedNeighbour(SimulatedNode node) {
+    return cluster.nodes().stream()
+        .filter(other -> other.id() != node.id())
+        .anyMatch(other -> other.disk().content().configuration().hasSettledBirth());
+  }
+
   /** Waits for the first leader, and returns the birth of its cluster. */
   long awaitFounding() {
     await(

@@ -34,7 +34,11 @@ public final class SimulationHarness implements Callable<String> {
         Stream.of(
                 all,
                 Campaign.ofNamedElections().trials(),
-                List.of(new ColdStartTrial(), new LateVolumeTrial(), new OtherClusterTrial()))
+                List.of(
+                    new ColdStartTrial(),
+                    new LateMemberTrial(),
+                    new LateVolumeTrial(),
+                    new OtherClusterTrial()))
             .<Trial>flatMap(List::stream)
             .filter(trial -> isJudge(trial.getClass()))
             .toList();

@@ -7,9 +7,11 @@ import io.election.api.MembersChange;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
+import io.election.api.store.PersistentState;
 import io.election.api.transport.Sender;
 import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.TransferToken;
+import io.election.engine.FirstDirectory;
 import io.election.engine.Founding;
 import io.election.engine.Input;
 import io.election.engine.Supersession;
@@ -77,6 +79,12 @@ public final class SimulatedNode {
 
   /** The file beside its record (rule B2). It counts only for the birth that it names. */
   @Nullable Supersession supersession;
+
+  /** Whether it keeps {@link #firstDirectory}, as a node on loopback does by default. */
+  boolean isOnLoopback;
+
+  /** The file beside its directory (rule B8), which outlasts the loss of that directory. */
+  @Nullable FirstDirectory firstDirectory;
 
   private final Set<Long> processNumbers = new HashSet<>();
   private long processNumber;
@@ -199,6 +207,15 @@ public final class SimulatedNode {
   /** Its next process may found a cluster in this way. */
   void foundClusters(Founding when) {
     founding = () -> when;
+  }
+
+  /** B8: this record is on its disk, and its process is yet to hear that. */
+  void saved(PersistentState state) {
+    FirstDirectory next =
+        isOnLoopback ? FirstDirectory.toRemember(state, id, firstDirectory) : null;
+    if (next != null) {
+      firstDirectory = next;
+    }
   }
 
   /** Somebody runs {@code members init} on it, if a process runs. */

@@ -41,7 +41,11 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
     this.node = node;
     this.number = number;
     RestoredState restored =
-        node.disk.start(node.files, node.timings).with(node.founding.get(), node.supersession);
+        node.disk
+            .start(node.files, node.timings)
+            .with(node.founding.get(), node.supersession)
+            .with(node.firstDirectory);
+    node.saved(restored.state());
     Sender self = restored.sender(SimulatedNode.CLUSTER_ID, node.id, number);
     node.signature = self;
     ElectionStateMachine machine =
@@ -98,6 +102,13 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
     driver.put(new Input.Stop());
     node.crash();
     gone.run();
+  }
+
+  private void written(Input outcome) {
+    if (outcome instanceof Input.Stored stored) {
+      node.saved(stored.state());
+    }
+    driver.put(outcome);
   }
 
   private void ifItRuns(Runnable action) {
@@ -174,7 +185,7 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
     }
     switch (effect) {
       case Effect.Store store ->
-          node.disk.write(store.state(), outcome -> ifItRuns(() -> driver.put(outcome)));
+          node.disk.write(store.state(), outcome -> ifItRuns(() -> written(outcome)));
       case Effect.Send send -> send(send.peer(), send.request());
       case Effect.Superseded superseded -> node.supersession = superseded.supersession();
       case Effect.ScheduleWakeUp _ -> node.awaitWakeUp(this);
