@@ -195,6 +195,28 @@ class OperatedMembersTest {
     assertThat(send("POST /election/pause", "Host: " + address, "")).startsWith("HTTP/1.1 200 ");
   }
 
+  /** The wildcard counts as an address beyond loopback, where a node cannot know its names. */
+  @ParameterizedTest
+  @CsvSource({
+    "127.0.0.1, page.example:PORT, 403",
+    "127.1, page.example:PORT, 403",
+    "127.1, 127.1:PORT, 200",
+    "127.1, localhost:PORT, 200",
+    "0.0.0.0, page.example:PORT, 200"
+  })
+  void aClusterOnLoopbackIsReadOnlyAtItsOwnNames(String listed, String called, int status)
+      throws IOException {
+    String port = String.valueOf(members.port(1));
+    members.start(
+        members
+            .builder(1, listed + ":" + port)
+            .set("election.listen", members.address(1))
+            .set("election.security.insecure", "true"));
+
+    assertThat(send("GET /election", "Host: " + called.replace("PORT", port), ""))
+        .startsWith("HTTP/1.1 " + status);
+  }
+
   @Test
   void onATrustedNetworkAnybodyMayFoundTheClusterAndNothingElse() throws IOException {
     members.start(

@@ -14,6 +14,9 @@ public interface OperatedNode {
 
   MembersControl members();
 
+  /** Whether its port and all members in its files were on loopback at its start. Never blocks. */
+  boolean isOnLoopback();
+
   /**
    * Whether a caller may control a member that has neither a secret nor a certificate.
    *

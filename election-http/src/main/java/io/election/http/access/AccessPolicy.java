@@ -6,6 +6,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.transport.Loopback;
 import io.election.api.transport.TransportSettings;
+import io.election.api.transport.internal.HostHeader;
 import io.election.http.json.Problem;
 import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.identity.IdentityProviderManager;
@@ -60,9 +61,7 @@ class AccessPolicy {
           "this login is not accepted: the user, the password or the token is wrong or has expired");
 
   private static final Problem CALLED_BY_ANOTHER_NAME =
-      new Problem(
-          403,
-          "all members of this cluster are on the loopback interface, so only requests to localhost or 127.0.0.1 may read without a login; a proxy on this machine must set the header Host to one of them");
+      new Problem(403, HostHeader.READING_REFUSED);
 
   private static final Problem READING_NEEDS_LOGIN =
       new Problem(
@@ -210,9 +209,7 @@ class AccessPolicy {
     return switch (demand) {
       case READ ->
           !protectReads
-              && !(caller.saysAnotherName()
-                  && isAllOnLoopback()
-                  && !caller.callsCluster(addresses()));
+              && !HostHeader.forbidsReading(caller.host(), this::addresses, this::isAllOnLoopback);
       case WORK -> caller.isOnThisMachine(ownHost()) || !anybodyCanLogIn && openSteering;
       case STEER, ELECT -> !anybodyCanLogIn && (openSteering || isAtLoopbackCluster(caller));
       case PEER -> true;
@@ -220,7 +217,9 @@ class AccessPolicy {
   }
 
   private boolean isAtLoopbackCluster(Caller caller) {
-    return caller.isLocal() && isAllOnLoopback() && caller.callsCluster(addresses());
+    return caller.isLocal()
+        && isAllOnLoopback()
+        && HostHeader.isOfCluster(caller.host(), addresses());
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.election.http.access;
 
 import io.election.api.transport.Loopback;
-import io.election.api.transport.internal.HostHeader;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a request tells of who sends it, before any login. */
 public record Caller(HttpServerRequest request) {
@@ -24,10 +24,10 @@ public record Caller(HttpServerRequest request) {
     return authority != null && !Loopback.isCalled(authority.host());
   }
 
-  /** Whether it calls this node by a name of loopback, or by one of these addresses of members. */
-  boolean callsCluster(List<String> members) {
+  /** The header {@code Host}, or its counterpart in HTTP/2; null if there is none. */
+  @Nullable String host() {
     HostAndPort authority = request.authority();
-    return authority != null && HostHeader.isOfCluster(authority.toString(), members);
+    return authority == null ? null : authority.toString();
   }
 
   /** Whether it comes over the loopback interface, and no proxy has added a header. */

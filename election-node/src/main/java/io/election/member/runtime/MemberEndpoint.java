@@ -93,6 +93,13 @@ public record MemberEndpoint(
     return Optional.empty();
   }
 
+  /** Whether this port and these members are on loopback. It looks their names up. */
+  boolean isOnLoopbackWith(List<Member> members) {
+    return address.isPresent()
+        && exposedBy().isEmpty()
+        && members.stream().allMatch(member -> Loopback.addressOf(member.host()).isPresent());
+  }
+
   /** Returns the setting that makes the member listen beyond loopback. */
   Optional<String> exposedBy() {
     return address

@@ -497,6 +497,15 @@ public final class MemberRuntime implements AutoCloseable {
   /** This node as its transport sees it. */
   private final class Receiver implements LocalNode, OperatedNode {
 
+    /** Found out here, because a look-up of a name would hold the transport's thread up. */
+    private final boolean isOnLoopback =
+        configuration.endpoint().isOnLoopbackWith(configuration.members());
+
+    @Override
+    public boolean isOnLoopback() {
+      return isOnLoopback;
+    }
+
     @Override
     public KnownMembers knownMembers() {
       return identities;

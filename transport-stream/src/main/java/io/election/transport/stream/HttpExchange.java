@@ -1,11 +1,14 @@
 package io.election.transport.stream;
 
 import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.internal.ClusterIdentity;
+import io.election.api.internal.OperatedNode;
 import io.election.api.json.JsonValue;
 import io.election.api.transport.KnownMembers;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.TransferToken;
+import io.election.api.transport.internal.HostHeader;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -121,7 +124,7 @@ final class HttpExchange implements Wire.Receiver {
           JsonValue.object("detail", otherCluster, "reason", ClusterIdentity.REASON);
       reply(HttpReply.of(ClusterIdentity.STATUS, problem), withBody);
     } else if (reads && monitor.isPresent()) {
-      reply(StatusPages.answer(path, head.header("Host"), monitor.get()), withBody);
+      reply(read(path, head, monitor.get()), withBody);
     } else if (reads || OperatorPort.ROUTES.matcher(method + " " + path).matches()) {
       operation = new OperatorPort.Request(method, path, head, reads);
       body = ByteBuffer.allocate(contentLength(head));
@@ -138,6 +141,15 @@ final class HttpExchange implements Wire.Receiver {
     } else {
       reply(STREAM_ONLY, withBody);
     }
+  }
+
+  private HttpReply read(String path, HttpHead head, ElectionMonitor monitor) {
+    return HostHeader.forbidsReading(
+            head.header("Host"),
+            () -> monitor.status().members().stream().map(MemberStatus::address).toList(),
+            () -> node instanceof OperatedNode own && own.isOnLoopback())
+        ? HttpReply.problem(403, HostHeader.READING_REFUSED)
+        : StatusPages.answer(path, monitor);
   }
 
   /** K23: returns null unless the client expects another cluster. */

@@ -63,7 +63,7 @@ final class OperatorPort {
     }
     if (request.readsStatus()) {
       return CompletableFuture.completedStage(
-          StatusPages.answer(request.path(), null, node.fullMonitor()));
+          StatusPages.answer(request.path(), node.fullMonitor()));
     }
     try {
       JsonValue json = body.length == 0 ? JsonValue.object() : JsonValue.parse(body);

@@ -135,9 +135,7 @@ class PortListenerTest {
   }
 
   @Test
-  void theStatusIsRefusedUnderAnotherHostNameAndIfReadsAreProtected() throws IOException {
-    assertThat(exchange("GET /election HTTP/1.1\r\nHost: page.example\r\n\r\n"))
-        .startsWith("HTTP/1.1 403 ");
+  void theStatusIsRefusedIfReadsAreProtected() throws IOException {
     node.monitor = Optional.empty();
     assertThat(exchange("GET /leader HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 403 ");
   }
