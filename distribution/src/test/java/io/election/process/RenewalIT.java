@@ -14,6 +14,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -57,6 +58,7 @@ class RenewalIT {
   private final List<String> moreSettings = new ArrayList<>();
   private List<Integer> ports = Ports.consecutive(3);
   private X509Certificate trusted = root.certificate();
+  private String trustStore = "certs=ca.crt";
   @AutoClose private final NodeProcesses running = new NodeProcesses();
 
   @BeforeEach
@@ -239,6 +241,35 @@ class RenewalIT {
     }
   }
 
+  @Test
+  void anAuthorityThatIsRemovedFromADirectoryIsTrustedNoMore() throws Exception {
+    CertificateAuthority other = new CertificateAuthority("other");
+    Identity theirs = other.issue("client");
+    Path authorities = Files.createDirectory(directory.resolve("authorities"));
+    root.write(authorities.resolve("root.crt"));
+    other.write(authorities.resolve("other.crt"));
+    trustStore = "cert-dirs=authorities";
+    write(name -> root.issue(name, ADDRESS));
+    start(1);
+    running.get(1).awaitOutput("Listening on");
+
+    try (Line stream = new Line(1, theirs)) {
+      assertThat(stream.ask("GET /election/events")).contains(" 200 ");
+
+      Files.delete(authorities.resolve("other.crt"));
+
+      running.get(1).awaitOutput("reloaded authorities");
+      await("the stream ends", () -> stream.next() == null);
+    }
+
+    Files.delete(authorities.resolve("root.crt"));
+    running.get(1).awaitOutput("the previous credentials stay in use");
+    assertThat(isServed(root.issue("client"))).isTrue();
+
+    root.write(authorities.resolve("renamed.crt"));
+    await("the warning ends", () -> !status().contains("; the previous"));
+  }
+
   /** One connection, which a client of the JDK would replace unseen. */
   private final class Line implements AutoCloseable {
     private final SSLSocket socket;
@@ -384,7 +415,7 @@ class RenewalIT {
             "election.security.tls-configuration=peers",
             "quarkus.tls.peers.key-store.pem.0.cert=node-" + node + ".crt",
             "quarkus.tls.peers.key-store.pem.0.key=node-" + node + ".key",
-            "quarkus.tls.peers.trust-store.pem.certs=ca.crt"));
+            "quarkus.tls.peers.trust-store.pem." + trustStore));
     if (node > 1) {
       settings.add("quarkus.tls.peers.reload-period=1s");
     }

@@ -4,6 +4,8 @@ import io.election.api.file.internal.WaitingFiles;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>New content counts when two reads in a row agree, so a file is not taken while it is written.
  * If it cannot be used, the last good value stays and the cause is logged once. A pipe is read only
- * once. The reading ends with {@link #close}, or when nothing refers to this object any more.
+ * once. A directory has no content, but changes with the files in it. The reading ends with {@link
+ * #close}, or when nothing refers to this object any more.
  *
  * @param <T> what the files mean
  */
@@ -83,7 +87,7 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
     value = parse(parser, seen);
     seen.forEach(
         (path, reading) -> {
-          if (Files.exists(path) && !Files.isRegularFile(path)) {
+          if (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path)) {
             pipes.put(path, reading);
           }
         });
@@ -257,14 +261,30 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
         });
   }
 
-  /** The content of a file, or why there is none. */
-  private record Reading(@Nullable TextFile file, String failure) {
+  /**
+   * The content of a file, or why there is none.
+   *
+   * @param entries the files in it, if it is a directory
+   */
+  private record Reading(@Nullable TextFile file, String failure, Map<Path, Reading> entries) {
 
     static Reading of(Path path) {
       try {
-        return new Reading(TextFile.read(path), "");
+        return new Reading(TextFile.read(path), "", Map.of());
       } catch (IllegalArgumentException unreadable) {
-        return new Reading(null, String.valueOf(unreadable.getMessage()));
+        return new Reading(null, String.valueOf(unreadable.getMessage()), entriesOf(path));
+      }
+    }
+
+    private static Map<Path, Reading> entriesOf(Path path) {
+      if (!Files.isDirectory(path)) {
+        return Map.of();
+      }
+      try (Stream<Path> all = Files.list(path)) {
+        return all.filter(Files::isRegularFile)
+            .collect(Collectors.toMap(file -> file, Reading::of));
+      } catch (IOException | UncheckedIOException unreadable) {
+        return Map.of();
       }
     }
 
@@ -277,8 +297,15 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
 
     boolean isSameAs(Reading other) {
       return (file == null || other.file == null)
-          ? failure.equals(other.failure)
+          ? failure.equals(other.failure) && hasEntriesOf(other)
           : file.hasContentOf(other.file);
+    }
+
+    private boolean hasEntriesOf(Reading other) {
+      return entries.keySet().equals(other.entries.keySet())
+          && entries.entrySet().stream()
+              .allMatch(
+                  entry -> entry.getValue().isSameAs(readingOf(other.entries, entry.getKey())));
     }
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -62,6 +63,23 @@ class ReloadingTest {
             "WARNING " + file + " is empty; the previous credentials stay in use",
             "WARNING " + file + " does not exist; the previous credentials stay in use",
             "INFO reloaded " + file);
+  }
+
+  @Test
+  void noticesAFileThatIsAddedChangedOrRemovedInADirectory() throws IOException {
+    Path file = directory.resolve("ca.crt");
+    Files.createDirectory(directory.resolve("inner"));
+    AtomicInteger loads = new AtomicInteger();
+    Reloading<String> trust =
+        new Reloading<>(List.of(directory), _ -> "load " + loads.incrementAndGet(), (_, _) -> {});
+
+    assertThat(afterReads(5, trust)).isEqualTo("load 1");
+    Files.writeString(file, "old");
+    assertThat(afterReads(5, trust)).isEqualTo("load 2");
+    Files.writeString(file, "new");
+    assertThat(afterReads(5, trust)).isEqualTo("load 3");
+    Files.delete(file);
+    assertThat(afterReads(5, trust)).isEqualTo("load 4");
   }
 
   /** Kubernetes swaps the link to a directory. Here even size and time stay the same. */

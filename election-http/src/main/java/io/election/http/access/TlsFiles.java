@@ -86,6 +86,17 @@ public final class TlsFiles {
         .toList();
   }
 
+  /**
+   * All files, and the directories of authorities, which the registry never takes for resources.
+   */
+  public List<Path> watchedPaths() {
+    List<Path> directories =
+        config
+            .getOptionalValues(prefix + "trust-store.pem.cert-dirs", Path.class)
+            .orElse(List.of());
+    return Stream.concat(paths().stream(), directories.stream()).toList();
+  }
+
   /** The files with this node's keys and certificates. */
   public List<Path> ownPaths() {
     return Stream.concat(

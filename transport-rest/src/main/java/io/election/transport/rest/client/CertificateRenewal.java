@@ -68,7 +68,7 @@ final class CertificateRenewal {
     } catch (IllegalArgumentException unusable) {
       String cause = String.valueOf(unusable.getMessage());
       // If there are files, their TlsFileWatch says why they are refused.
-      if (files.paths().isEmpty() && !cause.equals(reported)) {
+      if (files.watchedPaths().isEmpty() && !cause.equals(reported)) {
         LOG.log(Level.WARNING, cause + "; the previous credentials stay in use");
       }
       reported = cause;

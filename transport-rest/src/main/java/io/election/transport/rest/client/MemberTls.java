@@ -223,7 +223,7 @@ class MemberTls {
               .orElseGet(
                   () ->
                       "Quarkus cannot load one of "
-                          + files.paths()
+                          + files.watchedPaths()
                           + "; check their formats and passwords"));
     }
     return tls;

@@ -43,7 +43,8 @@ final class TlsFileWatch implements AutoCloseable {
           }
           return files;
         };
-    reloading = Reloading.of(files.paths(), new ChoosingParser<>(parser, choice, files.ownPaths()));
+    reloading =
+        Reloading.of(files.watchedPaths(), new ChoosingParser<>(parser, choice, files.ownPaths()));
   }
 
   /** Says why the latest files are not in use; empty if they are. */
