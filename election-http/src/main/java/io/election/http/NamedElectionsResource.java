@@ -5,6 +5,7 @@ import io.election.api.named.NamedResponse;
 import io.election.api.named.Numbered;
 import io.election.http.access.Applicant;
 import io.election.http.access.Demand;
+import io.election.http.access.NameGuard;
 import io.election.http.access.ShownKeys;
 import io.election.http.access.Takes;
 import io.election.http.events.ElectionLists;
@@ -49,11 +50,13 @@ import org.jspecify.annotations.Nullable;
 public class NamedElectionsResource {
 
   private final Inquiry inquiry;
+  private final NameGuard names;
   private final ElectionLists lists;
 
-  NamedElectionsResource(Inquiry inquiry, ElectionLists lists) {
+  NamedElectionsResource(Inquiry inquiry, NameGuard names, ElectionLists lists) {
     this.lists = lists;
     this.inquiry = inquiry;
+    this.names = names;
   }
 
   /** Some of the names that somebody leads or wants, in the order of their characters. */
@@ -126,7 +129,7 @@ public class NamedElectionsResource {
     Target target = Target.of(request);
     String name = target.name();
     Applicant applicant = Applicant.of(request);
-    Optional<Problem> refused = applicant.refuse(name);
+    Optional<Problem> refused = names.refuse(applicant, name);
     if (refused.isPresent()) {
       return Uni.createFrom().item(refused.get().toResponse());
     }

@@ -7,6 +7,7 @@ import io.election.api.named.NamedResponse.KeptAlive;
 import io.election.api.named.Operation;
 import io.election.http.access.Applicant;
 import io.election.http.access.Demand;
+import io.election.http.access.NameGuard;
 import io.election.http.access.Takes;
 import io.election.http.json.Json;
 import io.election.http.json.JsonFields;
@@ -51,10 +52,12 @@ import org.jspecify.annotations.Nullable;
 public class SessionResource {
 
   private final Inquiry inquiry;
+  private final NameGuard names;
   private final Config config;
 
-  SessionResource(Inquiry inquiry, Config config) {
+  SessionResource(Inquiry inquiry, NameGuard names, Config config) {
     this.inquiry = inquiry;
+    this.names = names;
     this.config = config;
   }
 
@@ -133,11 +136,11 @@ public class SessionResource {
   }
 
   /** Names the first name that the client may not lead, so that it can do without. */
-  private static Optional<Response> refuse(Applicant applicant, List<Operation> operations) {
+  private Optional<Response> refuse(Applicant applicant, List<Operation> operations) {
     for (Operation operation : operations) {
       String name = nameToLead(operation);
       if (name != null) {
-        Optional<Problem> refusal = applicant.refuse(name);
+        Optional<Problem> refusal = names.refuse(applicant, name);
         if (refusal.isPresent()) {
           return Optional.of(naming(name, refusal.get()));
         }

@@ -31,7 +31,7 @@ public record Applicant(String principal, Supplier<String> names) {
   }
 
   /** Why the client may not lead this name; empty if it may. */
-  public Optional<Problem> refuse(String name) {
+  Optional<Problem> refuse(String name) {
     String allowed = names.get();
     if (allowed.equals(ALL_NAMES) || patterns(allowed).anyMatch(pattern -> isLike(pattern, name))) {
       return Optional.empty();

@@ -69,6 +69,7 @@ public class ElectionBeans {
   private @Nullable JobGuards guards;
   private volatile @Nullable CodeScheduler inCode;
   private volatile boolean hasStopped;
+  private volatile boolean hasDefaultJobInCode;
 
   /** An inherited method may have another annotation in each bean. */
   private record Use(Class<?> bean, Method method, GuardAnnotation annotation) {}
@@ -271,7 +272,20 @@ public class ElectionBeans {
 
   /** Like {@link #election}, for a name that need not stand in any annotation. */
   public Election electionInCode(String name) {
+    if (name.isEmpty()) {
+      hasDefaultJobInCode = true;
+    }
     return select(name).isUnsatisfied() ? application.declared(named.get(), name) : election(name);
+  }
+
+  /** Returns whether a job in code has used the default election, which the build cannot see. */
+  public boolean hasDefaultJobInCode() {
+    return hasDefaultJobInCode;
+  }
+
+  /** Returns whether the application has entered this named election, or guards a method by it. */
+  public boolean usesNamedElection(String name) {
+    return application.kinds().isElection(name);
   }
 
   /** Returns the operator's interface. A replica without work may have needed no runtime yet. */

@@ -1,5 +1,6 @@
 package io.election.quarkus.deployment;
 
+import static io.restassured.RestAssured.given;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,16 +8,21 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
 import io.election.api.LeadershipAcquired;
+import io.election.client.ElectionClient;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
+import io.quarkus.test.common.http.TestHTTPResource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,12 +37,15 @@ class NamedElectionsTest {
       new QuarkusUnitTest()
           .withApplicationRoot(classes -> classes.addClasses(Invoices.class, Listener.class))
           .overrideRuntimeConfigKey("region", "us")
+          .overrideConfigKey("quarkus.application.name", "shop")
           // Meant for production: nobody asks them here.
           .overrideConfigKey("election.client.urls", "http://n1.example:7101")
           // A stall must not end the leadership of the lone node.
           .overrideConfigKey("election.timeout.min", "1m")
           .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0");
+
+  @TestHTTPResource URI node;
 
   @Inject Election own;
 
@@ -136,6 +145,36 @@ class NamedElectionsTest {
     assertThat(next(listener.own).term()).isEqualTo(term);
     assertThat(listener.own).isEmpty();
     assertThat(listener.billing).isEmpty();
+  }
+
+  @Test
+  void clientCannotLeadTheDefaultElectionBesideAMember() throws Exception {
+    own.awaitLeadership(HANG_GUARD).orElseThrow();
+    CompletableFuture<String> refusal = new CompletableFuture<>();
+
+    try (ElectionClient client =
+        ElectionClient.connect(List.of(node)).onRefusal(refusal::complete).open()) {
+      Election second = client.election("shop");
+
+      assertThat(client.election("stock").awaitLeadership(HANG_GUARD)).isPresent();
+      assertThat(second.isLeader()).isFalse();
+      assertThat(refusal.get(HANG_GUARD.toSeconds(), SECONDS))
+          .contains("shop is the default election of the members at localhost:", "second leader");
+    }
+    assertThat(standFor("shop")).isEqualTo(403);
+
+    // The other members would ask for it in the same way.
+    elections.election("shop");
+
+    assertThat(standFor("shop")).isEqualTo(200);
+  }
+
+  private static int standFor(String name) {
+    return given()
+        .contentType("application/json")
+        .body("{\"instance\":\"x\",\"seq\":1,\"ttlMs\":5000}")
+        .put("/elections/" + name + "/candidates/script")
+        .statusCode();
   }
 
   private static LeadershipAcquired next(BlockingQueue<LeadershipAcquired> events)
