@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderScheduler;
 import io.election.api.Leadership;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
@@ -27,16 +28,18 @@ class CronJobOnANodeTest {
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
-          .withApplicationRoot(classes -> classes.addClasses(Reports.class))
+          .withApplicationRoot(classes -> classes.addClasses(Reports.class, Script.class))
           // A stall must not end the leadership of the lone node.
           .overrideConfigKey("election.timeout.min", "1m")
           .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0")
+          .overrideConfigKey("quarkus.application.name", "shop")
           .overrideConfigKey("election.schedule.max-clock-skew", SKEW.toString())
           .overrideConfigKey("election.named.token-floor", Long.toString(FLOOR));
 
   @Inject Elections elections;
   @Inject Reports reports;
+  @Inject LeaderScheduler scheduler;
 
   @Singleton
   static class Reports {
@@ -64,5 +67,15 @@ class CronJobOnANodeTest {
     // A busy machine can only make it later.
     assertThat(Instant.now()).isAfterOrEqualTo(due.plus(SKEW));
     assertThat(next.term()).isGreaterThan(FLOOR);
+  }
+
+  @Test
+  void clientsMayLeadTheApplicationsNameUntilAJobUsesTheDefaultElection() throws Exception {
+    reports.firstRun.get(HANG_GUARD_SECONDS, SECONDS);
+    assertThat(Script.standFor("shop")).isEqualTo(200);
+
+    scheduler.job("export").fixedDelay(Duration.ofDays(1)).schedule(() -> {});
+
+    assertThat(Script.standFor("shop")).isEqualTo(403);
   }
 }

@@ -1,6 +1,5 @@
 package io.election.quarkus.deployment;
 
-import static io.restassured.RestAssured.given;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +34,8 @@ class NamedElectionsTest {
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
-          .withApplicationRoot(classes -> classes.addClasses(Invoices.class, Listener.class))
+          .withApplicationRoot(
+              classes -> classes.addClasses(Invoices.class, Listener.class, Script.class))
           .overrideRuntimeConfigKey("region", "us")
           .overrideConfigKey("quarkus.application.name", "shop")
           // Meant for production: nobody asks them here.
@@ -161,20 +161,12 @@ class NamedElectionsTest {
       assertThat(refusal.get(HANG_GUARD.toSeconds(), SECONDS))
           .contains("shop is the default election of the members at localhost:", "second leader");
     }
-    assertThat(standFor("shop")).isEqualTo(403);
+    assertThat(Script.standFor("shop")).isEqualTo(403);
 
     // The other members would ask for it in the same way.
     elections.election("shop");
 
-    assertThat(standFor("shop")).isEqualTo(200);
-  }
-
-  private static int standFor(String name) {
-    return given()
-        .contentType("application/json")
-        .body("{\"instance\":\"x\",\"seq\":1,\"ttlMs\":5000}")
-        .put("/elections/" + name + "/candidates/script")
-        .statusCode();
+    assertThat(Script.standFor("shop")).isEqualTo(200);
   }
 
   private static LeadershipAcquired next(BlockingQueue<LeadershipAcquired> events)

@@ -65,7 +65,7 @@ public class ClientLifecycle {
         log.log(
             Level.WARNING,
             uses.ofOwnElection().get(0)
-                + " names no election, so the clients elect one leader and the members another; if the members run this application too, name an election there, like @LeaderOnly(\"billing\")");
+                + " names no election, so members that run this application too either refuse this client or lead beside it; in that case name an election there, like @LeaderOnly(\"billing\")");
       }
     }
   }
