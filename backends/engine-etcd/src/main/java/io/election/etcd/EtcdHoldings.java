@@ -245,9 +245,9 @@ final class EtcdHoldings {
     throw new LeaseException("etcd changes its leader all the time", null);
   }
 
-  /** G25. Only versions with the fix refuse to tell their version. */
+  /** G25. Some affected versions tell their version only to root. */
   private boolean mayReadOldData() {
-    return etcd.version().filter(EtcdVersion::mayReadOldData).isPresent();
+    return etcd.version().map(EtcdVersion::mayReadOldData).orElse(true);
   }
 
   private Findings keepAlive(Collection<Grant> grants) throws LeaseException {

@@ -122,6 +122,13 @@ class OldEtcdTest {
           .as("the next revision")
           .isEqualTo(grants.get(0).token() + 1);
 
+      etcd.told = "only root may know";
+      etcd.rounds.clear();
+      leases.renew(grants);
+      assertThat(etcd.sent(TxnRequest.class))
+          .isNotEmpty()
+          .allMatch(read -> read.getFailureCount() > 0);
+
       etcd.told = "3.4.42";
       etcd.rounds.clear();
       leases.renew(grants);
