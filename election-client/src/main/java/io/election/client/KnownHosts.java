@@ -94,6 +94,11 @@ final class KnownHosts {
     return routes.computeIfAbsent(url, same -> new AnyAddress(url, resolver));
   }
 
+  /** The same for a first attach, which a further address has to qualify for (rule K23). */
+  Route checkedRouteByName(URI url, NodeAccess access, Duration timeout) {
+    return new CheckedRoute(url, routeByName(url), access, timeout, resolver);
+  }
+
   /** Whether a new connection to this URL still waits for a name server. */
   synchronized boolean awaitsDns(URI url) {
     HostAddress host = hosts.get(url.getHost());

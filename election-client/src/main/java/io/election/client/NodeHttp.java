@@ -55,7 +55,8 @@ final class NodeHttp {
   private final Route route;
 
   @SuppressWarnings("ArrayRecordComponent") // Nobody compares answers, or changes a body.
-  record Answer(int httpStatus, byte[] body, @Nullable Long uptimeNanos) {
+  record Answer(
+      int httpStatus, byte[] body, @Nullable Long uptimeNanos, @Nullable String identity) {
 
     boolean isDone() {
       return httpStatus == HttpURLConnection.HTTP_OK;
@@ -187,6 +188,11 @@ final class NodeHttp {
     return routed(route, patience, repeatable(method, path, order, patience, isOfFollower));
   }
 
+  /** Asks at one address, and leaves a failure as it is: its kind decides on the next address. */
+  Answer statusAt(StandIn standIn, Duration connectTimeout, Duration patience) throws IOException {
+    return repeatable("GET", "/election", null, patience, _ -> false).send(standIn, connectTimeout);
+  }
+
   private Route.Request repeatable(
       String method,
       String path,
@@ -239,7 +245,8 @@ final class NodeHttp {
               body == null
                   ? new byte[0]
                   : body.readNBytes(isOverview ? LONGEST_OVERVIEW_BYTES : LONGEST_ANSWER_BYTES),
-              uptimeNanos < 0 ? null : uptimeNanos);
+              uptimeNanos < 0 ? null : uptimeNanos,
+              connection.getHeaderField(ClusterIdentity.HEADER));
       NodeException stranger = refusalOfStranger(connection, answer);
       if (stranger != null) {
         // A kept connection would outlast the answer of DNS that has led there.
@@ -264,7 +271,7 @@ final class NodeHttp {
       }
     }
     boolean servesSession = answer.isDone() && connection.getURL().getPath().contains(SESSIONS);
-    return access.cluster().admits(connection.getHeaderField(ClusterIdentity.HEADER), servesSession)
+    return access.cluster().admits(answer.identity(), servesSession)
         ? null
         : noAnswer(ClusterIdentity.OTHER);
   }

@@ -28,7 +28,9 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
   /** Blocks until the leader has answered, or the search for it is over. */
   SearchResult<Reply> run(SearchDriver.Call<Reply> call) throws NodeException {
     try {
-      return driver.run(Polls.waitNanos(request), call, late -> {});
+      return request instanceof NamedRequest.Attach
+          ? driver.attach(call)
+          : driver.run(Polls.waitNanos(request), call, late -> {});
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new NodeException(driver.given().get(0), Problem.NO_ANSWER, "the wait was interrupted");
@@ -50,7 +52,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
           stream.exchange(
               url, () -> driver.standInFor(url, access), access, keepAlive, waitEndNanos, patience);
       if (answer != null) {
-        return new Done<>(answer::response, true, answer.membersVersion(), true);
+        return new Done<>(answer::response, true, answer.membersVersion(), true, null);
       }
       waitNanos = KeepAliveStream.nanosUntil(waitEndNanos);
     }
@@ -61,7 +63,10 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
       URI url, NodeAccess access, long waitNanos, Duration patience) throws NodeException {
     String path = SessionJson.path(request);
     long waitEndNanos = System.nanoTime() + waitNanos;
-    NodeClient node = driver.clientAt(url, access, patience);
+    NodeClient node =
+        request instanceof NamedRequest.Attach
+            ? driver.clientToAttachAt(url, access, patience)
+            : driver.clientAt(url, access, patience);
     // A look-up or a check takes its time from the wait, so the answer is due as early as ever.
     long leftNanos = KeepAliveStream.nanosUntil(waitEndNanos);
     NodeHttp.Answer answer =
@@ -75,9 +80,13 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
       if (request instanceof KeepAlive keepAlive) {
         stream.requestAnswered(url, keepAlive);
         return new Done<>(
-            () -> response, true, NodeJson.object(answer.body()).get("members").text(), false);
+            () -> response,
+            true,
+            NodeJson.object(answer.body()).get("members").text(),
+            false,
+            null);
       }
-      return outcome(response, null);
+      return outcome(response, null, answer.identity());
     }
     HttpRefusal refusal =
         new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()));
@@ -96,7 +105,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
     if (refused == null) {
       throw refusal.explained(access);
     }
-    return outcome(refused, refusal.leader());
+    return outcome(refused, refusal.leader(), answer.identity());
   }
 
   private String method() {
@@ -108,10 +117,15 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
 
   /** Any answer but "not leading" is the leader's. */
   static Outcome<Reply> outcome(NamedResponse response, @Nullable URI leader) {
+    return outcome(response, leader, null);
+  }
+
+  private static Outcome<Reply> outcome(
+      NamedResponse response, @Nullable URI leader, @Nullable String identity) {
     return response instanceof NamedResponse.Refused refused
             && refused.reason() == Reason.NOT_LEADING
-        ? new NotLeading<>(() -> response, leader)
-        : new Done<>(() -> response, true);
+        ? new NotLeading<>(() -> response, leader, identity)
+        : new Done<>(() -> response, true, "", false, identity);
   }
 
   private NamedResponse read(URI url, NodeHttp.Answer answer) throws NodeException {

@@ -96,7 +96,7 @@ class AnyAddressTest {
   }
 
   private static Route.Request answers(int status, String body) {
-    return (standIn, timeout) -> new Answer(status, body.getBytes(UTF_8), null);
+    return (standIn, timeout) -> new Answer(status, body.getBytes(UTF_8), null, null);
   }
 
   private static Route.Request fails(IOException failure) {

@@ -142,7 +142,7 @@ class WrongNodeTest {
     refers(first, second);
 
     assertThat(line.ask(ATTACH)).isInstanceOf(Attached.class);
-    assertThat(expectedAt(second)).containsOnly(OURS);
+    assertThat(expectedAt(second)).endsWith(OURS);
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.election.client.finder;
 import io.election.api.internal.ClusterIdentity;
 import io.election.api.transport.Loopback;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +14,33 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExpectedCluster {
 
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+
   /** For a command, which leads nothing. */
   public static final ExpectedCluster ANY = new ExpectedCluster(null, false, () -> null);
+
+  /** The longest wait of a {@link FirstSearch} for further answers after the first. */
+  final Duration longestWait;
 
   private final @Nullable String id;
   private final boolean pins;
   private final Supplier<@Nullable String> ofOwnNode;
-  private final AtomicReference<@Nullable String> pinned = new AtomicReference<>();
+
+  // Guarded by this.
+  private @Nullable String pinned;
+  private @Nullable String chosen;
+  private boolean awaitsChoice;
 
   private ExpectedCluster(@Nullable String id, boolean pins, Supplier<@Nullable String> ofOwnNode) {
+    this(id, pins, ofOwnNode, LONGEST_WAIT);
+  }
+
+  private ExpectedCluster(
+      @Nullable String id,
+      boolean pins,
+      Supplier<@Nullable String> ofOwnNode,
+      Duration longestWait) {
+    this.longestWait = longestWait;
     this.id = id;
     this.pins = pins;
     this.ofOwnNode = ofOwnNode;
@@ -45,6 +63,11 @@ public final class ExpectedCluster {
     return new ExpectedCluster(id, false, identity);
   }
 
+  /** Returns a new one with another wait for slow URLs, so that tests need no prompt machine. */
+  public ExpectedCluster waitingUpTo(Duration wait) {
+    return new ExpectedCluster(id, pins, ofOwnNode, wait);
+  }
+
   /** Returns the cluster id for each request, or null. */
   public @Nullable String id() {
     return id;
@@ -52,7 +75,35 @@ public final class ExpectedCluster {
 
   /** Returns the identity for each request, or null. */
   public @Nullable String identity() {
-    return pins ? pinned.get() : ofOwnNode.get();
+    return pins ? pinnedOrChosen() : ofOwnNode.get();
+  }
+
+  private synchronized @Nullable String pinnedOrChosen() {
+    return pinned == null ? chosen : pinned;
+  }
+
+  /** Whether the next session would bind this client to a cluster that nothing has confirmed. */
+  public boolean isUndecided() {
+    return pins && pinnedOrChosen() == null;
+  }
+
+  /**
+   * Forgets the last choice, and lets no session bind the client before the next.
+   *
+   * @return false if there is nothing to choose
+   */
+  synchronized boolean beginChoice() {
+    chosen = null;
+    awaitsChoice = pins && pinned == null;
+    return awaitsChoice;
+  }
+
+  /**
+   * @param identity null if no node has shown one
+   */
+  synchronized void choose(@Nullable String identity) {
+    chosen = identity;
+    awaitsChoice = false;
   }
 
   /**
@@ -63,8 +114,14 @@ public final class ExpectedCluster {
    */
   public boolean admits(@Nullable String shown, boolean servesSession) {
     if (pins && servesSession) {
-      pinned.compareAndSet(null, shown);
+      pin(shown);
     }
     return !ClusterIdentity.differ(identity(), shown);
+  }
+
+  private synchronized void pin(@Nullable String shown) {
+    if (pinned == null && !awaitsChoice && !ClusterIdentity.differ(chosen, shown)) {
+      pinned = shown;
+    }
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * stops at the first answer of a leader or when the search {@linkplain #isOver is over}. It asks
  * for the next attempt after every outcome, also of another search of the same finder.
  */
-public final class LeaderSearch {
+public sealed class LeaderSearch permits FirstSearch {
 
   private static final Comparator<Address> LEAST_RECENT =
       Comparator.comparingLong(address -> address.lastAttempt);
@@ -111,6 +111,10 @@ public final class LeaderSearch {
     if (address == null || !finder.hasRoomFor(address, nowNanos)) {
       return null;
     }
+    return begin(address, nowNanos);
+  }
+
+  final Attempt begin(Address address, long nowNanos) {
     boolean isRepeat = !asked.add(address);
     long waitNanos = address == mayWait ? Math.max(0, waitEndNanos - nowNanos) : 0;
     long dueAtNanos = nowNanos + waitNanos;
@@ -131,6 +135,17 @@ public final class LeaderSearch {
       named = null;
     }
     return attempt;
+  }
+
+  /** Whether an attempt at this address is under way. */
+  final boolean awaits(Address address) {
+    return open.stream().anyMatch(attempt -> attempt.address == address);
+  }
+
+  /** The same for an attempt that is not older than this one. */
+  final boolean awaitsSince(Address address, Attempt other) {
+    return open.stream()
+        .anyMatch(attempt -> attempt.address == address && attempt.dueAtNanos >= other.dueAtNanos);
   }
 
   private long stepNanos(Address address, boolean isRepeat, long nowNanos) {
@@ -171,7 +186,7 @@ public final class LeaderSearch {
 
   private @Nullable Address choose(long nowNanos) {
     Address leader = finder.leader();
-    if (leader != null && open.stream().noneMatch(attempt -> attempt.address == leader)) {
+    if (leader != null && !awaits(leader)) {
       return leader;
     }
     if (open.stream().anyMatch(attempt -> attempt.isAwaited && !attempt.isOverdue)) {

@@ -3,6 +3,7 @@ package io.election.simulator;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.client.finder.ExpectedCluster;
+import io.election.client.finder.FirstSearch;
 import io.election.client.finder.LeaderFinder;
 import io.election.client.finder.LeaderSearch;
 import io.election.client.finder.LeaderSearch.Attempt;
@@ -58,8 +59,11 @@ final class FinderLine implements ClientLine {
 
   @Override
   public void ask(NamedRequest request, Consumer<@Nullable NamedResponse> asker) {
-    requests.add(
-        new Request(request, finder.search(Polls.waitNanos(request), clock.read()), asker));
+    LeaderSearch search =
+        request instanceof NamedRequest.Attach
+            ? finder.searchToAttach(expected, clock.read())
+            : finder.search(Polls.waitNanos(request), clock.read());
+    requests.add(new Request(request, search, asker));
     turn();
   }
 
@@ -67,6 +71,11 @@ final class FinderLine implements ClientLine {
     long now = clock.read();
     long next = Long.MAX_VALUE;
     for (Request request : List.copyOf(requests)) {
+      if (request.search instanceof FirstSearch first
+          && first.countIfDue(now)
+          && !requests.contains(request)) {
+        continue;
+      }
       Attempt attempt;
       while ((attempt = request.search.next(now)) != null) {
         send(request, attempt);
@@ -100,24 +109,38 @@ final class FinderLine implements ClientLine {
         reply -> {
           open--;
           if (requests.contains(request)) {
-            take(request, attempt, reply);
-            readMembers(reply.membersVersion());
+            hear(request, attempt, reply, clock.read());
             turn();
           }
         });
   }
 
-  private void take(Request request, Attempt attempt, Reply reply) {
+  private void hear(Request request, Attempt attempt, Reply reply, long now) {
+    Runnable report =
+        () -> {
+          if (requests.contains(request)) {
+            take(request, attempt, reply, now);
+            readMembers(reply.membersVersion());
+          }
+        };
+    if (request.search instanceof FirstSearch first && reply.response() != null) {
+      first.heard(attempt, reply.identity(), now, report);
+    } else {
+      report.run();
+    }
+  }
+
+  private void take(Request request, Attempt attempt, Reply reply, long now) {
     boolean isServed = !(reply.response() instanceof NamedResponse.Refused);
     if (reply.response() == null || !expected.admits(reply.identity(), isServed)) {
-      request.search.failed(attempt, clock.read());
+      request.search.failed(attempt, now);
       return;
     }
     request.lastAnswer = reply.response();
     if (reply.isNotLeading()) {
-      request.search.doesNotLead(attempt, reply.leader(), clock.read());
+      request.search.doesNotLead(attempt, reply.leader(), now);
     } else {
-      request.search.answered(attempt, clock.read());
+      request.search.answered(attempt, now);
       end(request);
     }
   }

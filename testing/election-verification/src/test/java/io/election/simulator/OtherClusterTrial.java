@@ -2,6 +2,7 @@ package io.election.simulator;
 
 import static io.election.simulator.invariant.Violation.require;
 
+import io.election.api.named.NamedRequest;
 import io.election.engine.ForcedCluster;
 import io.election.engine.Timings;
 import io.election.simulator.ClientRoutes.Kind;
@@ -14,7 +15,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Two clusters have the same id and never meet. DNS leads some clients of the first to the second,
- * which serves none of them. Then the first loses its majority and is forced anew, and its clients
+ * which serves none of them. It grants no name either to a client that it gets at its start,
+ * through one of three URLs. Then the first loses its majority and is forced anew, and its clients
  * follow without a restart (rule K23).
  */
 public final class OtherClusterTrial implements Trial {
@@ -32,6 +34,8 @@ public final class OtherClusterTrial implements Trial {
     course.foundBoth();
     List.of(Kind.values()).forEach(course::addClient);
     course.requireAllLead("K8: %s does not get a name that nobody else wants");
+    course.misleadAtStart();
+    course.requireAllLead("K23: %s does not join the cluster that most of its URLs lead to");
     course.mislead();
     course.requireAllLead("K23: %s does not return to its cluster");
     course.force();
@@ -72,6 +76,10 @@ public final class OtherClusterTrial implements Trial {
     }
 
     private void addClient(Kind kind) {
+      enter(newClient(kind));
+    }
+
+    private SimulatedClient newClient(Kind kind) {
       int id = clients.size() + 1;
       SimulatedClient client =
           new SimulatedClient(id, TTL.toMillis(), cluster, network, witness, random.split());
@@ -85,8 +93,42 @@ public final class OtherClusterTrial implements Trial {
       witness.watch(client);
       clients.add(client);
       routes.add(own);
-      client.want("own-" + id);
+      return client;
+    }
+
+    private static void enter(SimulatedClient client) {
+      client.want("own-" + client.id);
       client.want(CONTESTED);
+    }
+
+    /** If a node is down too, one URL leads to each cluster, and the client has to wait. */
+    private void misleadAtStart() {
+      SimulatedNode strayed = ours.get(random.nextInt(SIZE));
+      SimulatedNode any = cluster.node(SIZE + 1 + random.nextInt(SIZE));
+      SimulatedNode stranger =
+          random.nextBoolean() ? any : operator.awaitLeader(Operator.listOf(any).birth());
+      SimulatedNode down = ours.get(strayed.id() % SIZE);
+      if (random.nextBoolean()) {
+        down.crash();
+      }
+      SimulatedClient client = newClient(random.nextBoolean() ? Kind.MEMBERS : Kind.TRANSLATED);
+      ClientRoutes own = routes.getLast();
+      ClientRoutes.Backlog strict = own.backlog;
+      own.dns = node -> node.equals(strayed) ? stranger : node;
+      own.backlog =
+          (node, request, handling) -> {
+            if (request instanceof NamedRequest.Attach) {
+              handling.run();
+            } else {
+              strict.add(node, request, handling);
+            }
+          };
+      enter(client);
+      cluster.run(2 * TTL.toNanos());
+      own.dns = UnaryOperator.identity();
+      down.startIfDown();
+      cluster.run(TTL.toNanos());
+      own.backlog = strict;
     }
 
     /** A crash ends the kept connections, and makes the clients search. */
