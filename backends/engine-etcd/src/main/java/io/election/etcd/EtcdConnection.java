@@ -4,6 +4,10 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.google.protobuf.Message;
 import io.election.api.lease.LeaseException;
+import io.election.etcd.EtcdMember.AsWitness;
+import io.election.etcd.EtcdMember.ForRequests;
+import io.election.etcd.EtcdMember.ForVersion;
+import io.election.etcd.EtcdMember.Purpose;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Deadline;
 import java.net.InetAddress;
@@ -246,19 +250,45 @@ final class EtcdConnection implements Etcd {
     }
     EtcdMember member = members.get(current);
     if (member == null) {
-      member = connect(cluster, cluster.members().get(current), attempts[current]++);
+      Purpose purpose = new ForRequests(witnesses());
+      member = connect(cluster, cluster.members().get(current), attempts[current]++, purpose);
       members.put(current, member);
     }
     return member;
   }
 
-  private synchronized EtcdMember connect(EtcdCluster login, URI address, int attempt) {
+  /** They connect on the network's thread, so they must not need this lock. */
+  private EtcdWitnesses witnesses() {
+    EtcdThreads running = threads();
+    return new EtcdWitnesses(
+        cluster.members(),
+        hosts,
+        place ->
+            new EtcdMember(
+                cluster,
+                place.member(),
+                hosts,
+                tls,
+                running,
+                stepTimeout(),
+                0,
+                new AsWitness(place.address())));
+  }
+
+  private EtcdMember connect(EtcdCluster login, URI address, int attempt, Purpose purpose) {
+    return new EtcdMember(login, address, hosts, tls, threads(), stepTimeout(), attempt, purpose);
+  }
+
+  private synchronized EtcdThreads threads() {
     if (threads == null) {
       threads = EtcdThreads.forMembers(attempts.length);
     }
+    return threads;
+  }
+
+  private Duration stepTimeout() {
     Duration twice = patience.multipliedBy(2);
-    Duration step = twice.compareTo(SHORTEST_STEP_TIMEOUT) > 0 ? twice : SHORTEST_STEP_TIMEOUT;
-    return new EtcdMember(login, address, hosts, tls, threads, step, attempt);
+    return twice.compareTo(SHORTEST_STEP_TIMEOUT) > 0 ? twice : SHORTEST_STEP_TIMEOUT;
   }
 
   /** Gives the turn to the next member. */
@@ -281,6 +311,7 @@ final class EtcdConnection implements Etcd {
     }
     members.values().stream().filter(other -> !other.equals(member)).forEach(EtcdMember::close);
     members.values().retainAll(List.of(member));
+    member.served();
     member.learnIdentity(System.nanoTime());
     if (hint != null) {
       member.watch(hint);
@@ -307,7 +338,10 @@ final class EtcdConnection implements Etcd {
       if (isClosed || attempts.length == 1) {
         return List.of();
       }
-      asked = cluster.members().stream().map(address -> connect(anonymous, address, 0)).toList();
+      asked =
+          cluster.members().stream()
+              .map(address -> connect(anonymous, address, 0, new ForVersion()))
+              .toList();
     }
     try {
       CompletableFuture.allOf(

@@ -17,6 +17,8 @@ record EtcdFailure(Status status, Throwable thrown, @Nullable String proxy) {
   private static final String NO_ANSWER = "etcd does not answer";
   private static final String STRANGER =
       "the host name of a member of etcd cannot be looked up, and its last address may belong to another cluster; check the name servers (DNS)";
+  private static final String OTHER_ETCD =
+      "DNS leads to another etcd while the known one still runs; correct DNS, or stop the old etcd";
 
   static EtcdFailure of(Throwable thrown) {
     return new EtcdFailure(
@@ -34,6 +36,11 @@ record EtcdFailure(Status status, Throwable thrown, @Nullable String proxy) {
   /** The server at a remembered address has not proved to be ours. That counts as silence. */
   static RuntimeException ofStranger() {
     return Status.UNAVAILABLE.withDescription(STRANGER).asRuntimeException();
+  }
+
+  /** DNS has led to another etcd while the known one runs. That counts as silence too. */
+  static RuntimeException ofOtherEtcd() {
+    return Status.UNAVAILABLE.withDescription(OTHER_ETCD).asRuntimeException();
   }
 
   /** Whether etcd has answered a request with this code. */
@@ -95,7 +102,7 @@ record EtcdFailure(Status status, Throwable thrown, @Nullable String proxy) {
         // A member gives this reason itself, as a learner does. Those of gRPC name an address.
         return NO_ANSWER + ": " + reason;
       }
-      return reason.equals(STRANGER) ? STRANGER : NO_ANSWER + route();
+      return reason.equals(STRANGER) || reason.equals(OTHER_ETCD) ? reason : NO_ANSWER + route();
     }
     if (String.valueOf(status.getDescription()).contains("database space exceeded")) {
       return "etcd refuses: "

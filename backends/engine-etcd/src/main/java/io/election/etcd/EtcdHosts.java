@@ -2,13 +2,18 @@ package io.election.etcd;
 
 import io.election.api.internal.HostAddress;
 import io.election.api.internal.HostAddress.BlockingResolver;
+import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +28,26 @@ final class EtcdHosts {
   private final EtcdIdentity identity = new EtcdIdentity();
   private final boolean needsIdentity;
   private volatile @Nullable Long clusterId;
+  private volatile @Nullable Place lastGood;
+
+  /** Where each member's name has led to another etcd since that member last served. */
+  private final Map<URI, Place> reported = new ConcurrentHashMap<>();
+
+  /** The members whose last connection has reached another etcd. */
+  private final Set<URI> misled = ConcurrentHashMap.newKeySet();
+
+  /**
+   * A member at one address.
+   *
+   * @param address null for wherever its name leads
+   */
+  record Place(URI member, @Nullable InetAddress address) {
+
+    @Override
+    public String toString() {
+      return address == null ? member.toString() : member + " (" + address.getHostAddress() + ")";
+    }
+  }
 
   /**
    * @param patience the longest wait for a look-up if an earlier one has succeeded
@@ -68,9 +93,39 @@ final class EtcdHosts {
   @Nullable InetAddress standInFor(URI member) {
     hosts.values().forEach(HostAddress::lookUp);
     HostAddress host = hosts.get(member.getHost());
-    return host == null || (isPlainName(member) && !identity.isKnown())
-        ? null
+    if (host == null || (isPlainName(member) && !identity.isKnown())) {
+      return null;
+    }
+    // gRPC would take the same wrong address again, although the name may still have the right one.
+    Place last = lastGood;
+    InetAddress good = last != null && last.member().equals(member) ? last.address() : null;
+    return misled.remove(member) && good != null && host.addresses().contains(good)
+        ? good
         : host.standIn(patience);
+  }
+
+  /** Returns where a member with a plain name has served requests last. */
+  Optional<Place> lastGood() {
+    return Optional.ofNullable(lastGood);
+  }
+
+  void served(Place place) {
+    lastGood = place;
+    reported.remove(place.member());
+  }
+
+  /** Warns once that a name has led to another etcd, while the known one answers elsewhere. */
+  void misled(Place reached, Place known) {
+    misled.add(reached.member());
+    if (!reached.equals(reported.put(reached.member(), reached))) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              reached
+                  + " is another etcd, and counts as silent while the known one answers at "
+                  + known
+                  + "; correct DNS, or else stop the old etcd or restart this replica");
+    }
   }
 
   /** Refuses another cluster that has taken over an old address: it would grant the same names. */

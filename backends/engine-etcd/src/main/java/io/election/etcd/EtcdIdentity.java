@@ -87,14 +87,25 @@ final class EtcdIdentity {
 
   /** Fails unless this etcd shows the known value. Writes nothing. */
   CompletableFuture<?> require(Transactions etcd) {
-    return etcd.send(READ)
+    return isShownBy(etcd)
         .thenAccept(
-            answer -> {
-              ByteString shown = valueIn(answer);
-              if (shown.isEmpty() || !shown.equals(value)) {
+            isShown -> {
+              if (!isShown) {
                 throw EtcdFailure.ofStranger();
               }
             });
+  }
+
+  /** Returns whether this etcd shows the known value, and fails only if it is silent. */
+  CompletableFuture<Boolean> isShownBy(Transactions etcd) {
+    return etcd.send(READ)
+        .thenApply(EtcdIdentity::valueIn)
+        .thenApply(shown -> !shown.isEmpty() && shown.equals(value))
+        .exceptionallyCompose(
+            failure ->
+                EtcdFailure.of(failure).isSilence()
+                    ? CompletableFuture.failedFuture(failure)
+                    : CompletableFuture.completedFuture(false));
   }
 
   private static ByteString valueIn(TxnResponse answer) {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.Message;
+import io.election.etcd.EtcdHosts.Place;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.ClusterGrpc;
@@ -75,6 +76,8 @@ final class EtcdMember {
   /** A user who may only read waits for another one to write the identity. */
   private static final long RELEARN_NANOS = SECONDS.toNanos(5);
 
+  private final URI member;
+  private final Purpose purpose;
   private final Duration stepTimeout;
   private final boolean isPlainName;
   private final EtcdSockets sockets;
@@ -83,10 +86,28 @@ final class EtcdMember {
   private final CompletableFuture<Channel> ready;
   private final AtomicBoolean isWatching = new AtomicBoolean();
   private volatile @Nullable EtcdVersion version;
+  private volatile @Nullable Long clusterId;
+  private volatile boolean hasServed;
   private volatile boolean hasShownCertificate;
   private volatile boolean isAtStandIn;
   private volatile @Nullable String proxy;
   private volatile long learnAtNanos = Long.MIN_VALUE;
+
+  /** What a connection is for. */
+  sealed interface Purpose {}
+
+  /** It serves the replica, unless the witnesses object. */
+  record ForRequests(EtcdWitnesses witnesses) implements Purpose {}
+
+  /** It only reads the member's version. */
+  record ForVersion() implements Purpose {}
+
+  /**
+   * It becomes ready only if the member shows the known identity.
+   *
+   * @param address null to go by the member's name
+   */
+  record AsWitness(@Nullable InetAddress address) implements Purpose {}
 
   /**
    * Begins to connect.
@@ -102,7 +123,10 @@ final class EtcdMember {
       Supplier<@Nullable SSLContext> tls,
       EtcdThreads threads,
       Duration stepTimeout,
-      int attempt) {
+      int attempt,
+      Purpose purpose) {
+    this.member = address;
+    this.purpose = purpose;
     this.stepTimeout = stepTimeout;
     this.hosts = hosts;
     this.isPlainName = EtcdHosts.isPlainName(address);
@@ -115,6 +139,7 @@ final class EtcdMember {
             .thenCompose(open -> logIn(open, cluster))
             .thenCompose(this::askVersion)
             .thenCompose(this::identify)
+            .thenApply(this::compareClusterId)
             .exceptionallyCompose(this::unprepared);
   }
 
@@ -156,6 +181,13 @@ final class EtcdMember {
 
   /** gRPC refuses to look up a host name with an underscore, which Docker Compose gives out. */
   private NettyChannelBuilder builder(URI address, int attempt) {
+    if (purpose instanceof AsWitness(InetAddress fixed) && fixed != null) {
+      int port =
+          address.getHost() == null
+              ? EtcdCluster.withUnderscore(address).getPort()
+              : address.getPort();
+      return NettyChannelBuilder.forAddress(new InetSocketAddress(fixed, port));
+    }
     InetAddress standIn = hosts.standInFor(address);
     if (standIn != null) {
       isAtStandIn = true;
@@ -238,7 +270,7 @@ final class EtcdMember {
         .handle(
             (status, failure) -> {
               if (failure == null) {
-                hosts.answered(status.getHeader().getClusterId(), isAtStandIn);
+                clusterId = status.getHeader().getClusterId();
                 version = EtcdVersion.parse(status.getVersion()).orElse(null);
               } else if (EtcdFailure.of(failure).isSilence()) {
                 throw new CompletionException(failure);
@@ -254,9 +286,48 @@ final class EtcdMember {
     if (isPlainName || isAtStandIn) {
       sockets.pin();
     }
-    return isPlainName && isAtStandIn
-        ? hosts.identity().require(transactions(entered)).thenApply(shown -> entered)
-        : CompletableFuture.completedFuture(entered);
+    return checkIdentity(transactions(entered)).thenApply(_ -> entered);
+  }
+
+  private CompletableFuture<?> checkIdentity(EtcdIdentity.Transactions etcd) {
+    EtcdIdentity identity = hosts.identity();
+    if (purpose instanceof AsWitness || (isPlainName && isAtStandIn)) {
+      return identity.require(etcd);
+    }
+    if (purpose instanceof ForRequests(EtcdWitnesses witnesses)
+        && isPlainName
+        && identity.isKnown()) {
+      return identity
+          .isShownBy(etcd)
+          .thenCompose(
+              isShown ->
+                  isShown
+                      ? CompletableFuture.completedFuture(null)
+                      : witnesses.refuseIfKnownEtcdRuns(place()));
+    }
+    return CompletableFuture.completedFuture(null);
+  }
+
+  /** Comes after the identity, because the id of a refused etcd must not be remembered. */
+  private Channel compareClusterId(Channel entered) {
+    Long id = clusterId;
+    if (id != null && !(purpose instanceof AsWitness)) {
+      hosts.answered(id, isAtStandIn);
+    }
+    return entered;
+  }
+
+  /** A proxy hides the member's address. */
+  private Place place() {
+    return new Place(member, proxy == null ? sockets.latest() : null);
+  }
+
+  /** Records this connection's address as the last good one. */
+  void served() {
+    if (isPlainName && !hasServed) {
+      hasServed = true;
+      hosts.served(place());
+    }
   }
 
   /** A refusal by an unproven server says nothing about our login. */
@@ -415,6 +486,9 @@ final class EtcdMember {
   @SuppressWarnings("FutureReturnValueIgnored") // It fails only if there is no channel to close.
   void close() {
     channel.thenAccept(ManagedChannel::shutdownNow);
+    if (purpose instanceof ForRequests(EtcdWitnesses witnesses)) {
+      witnesses.close();
+    }
   }
 
   /** Waits a moment for the end of a closed connection, which needs the network's thread. */

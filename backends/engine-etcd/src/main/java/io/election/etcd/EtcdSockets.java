@@ -51,6 +51,11 @@ final class EtcdSockets implements ChannelFactory<NioSocketChannel> {
     };
   }
 
+  /** Returns the address of the latest connection, or null before the first. */
+  @Nullable InetAddress latest() {
+    return latest;
+  }
+
   private List<InetAddress> addresses() {
     return host == null ? List.of() : host.addresses();
   }

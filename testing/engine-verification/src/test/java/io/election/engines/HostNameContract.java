@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
@@ -225,12 +227,16 @@ abstract class HostNameContract {
   }
 
   final LoggedProcess start(String name, boolean tls) {
+    return startAt(name, tls, PrivateHosts.NAME);
+  }
+
+  final LoggedProcess startAt(String name, boolean tls, String... hostNames) {
     return java(
         "-cp",
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
         HostNameReplica.class.getName(),
         engine,
-        hosts.withPort(PrivateHosts.NAME),
+        Stream.of(hostNames).map(hosts::withPort).collect(Collectors.joining(",")),
         tls ? authorityFile.toString() : "",
         "round-" + round,
         name);
@@ -273,6 +279,15 @@ abstract class HostNameContract {
     } catch (AssertionError failure) {
       throw new AssertionError(replica.report(), failure);
     }
+  }
+
+  /** Waits for a warning with these words, and fails as soon as the replica leads instead. */
+  static void awaitStandingBack(LoggedProcess replica, String... words) {
+    replica.await(
+        () ->
+            Stream.of(words).allMatch(replica.errors()::contains)
+                || isIn(replica, HostNameReplica.LEADS));
+    assertThat(replica.output()).as(replica.report()).doesNotContain(HostNameReplica.LEADS);
   }
 
   /** A replica that finds an empty server may wait for a ttl or two before it takes a name. */

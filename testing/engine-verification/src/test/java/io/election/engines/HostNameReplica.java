@@ -33,7 +33,7 @@ final class HostNameReplica {
   private HostNameReplica() {}
 
   /**
-   * Takes the engine, the server, the file of its authority or nothing, the election, and a name.
+   * Takes the engine, the servers, the file of its authority or nothing, the election, and a name.
    */
   public static void main(String... arguments) throws Exception {
     Elections elections = open(arguments[0], arguments[1], arguments[2], arguments[4]);
@@ -79,7 +79,8 @@ final class HostNameReplica {
   private static Elections open(String engine, String server, String authority, String name)
       throws Exception {
     boolean isVerified = !authority.isEmpty();
-    String url = (isVerified ? "https://" : "http://") + server;
+    String scheme = isVerified ? "https://" : "http://";
+    String url = scheme + server.replace(",", "," + scheme);
     if (engine.equals("raft")) {
       NodeAccess access =
           isVerified

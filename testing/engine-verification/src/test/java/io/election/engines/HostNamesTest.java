@@ -1,5 +1,8 @@
 package io.election.engines;
 
+import static io.election.engines.PrivateHosts.NAME;
+import static io.election.engines.PrivateHosts.SECOND_NAME;
+import static io.election.engines.PrivateHosts.THIRD_NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.client.NodeClient;
@@ -48,9 +51,112 @@ class HostNamesTest {
       LoggedProcess misled = start("misled", false);
       awaitState(misled, HostNameReplica.LEADS);
 
+      misled.await(() -> misled.errors().contains(HostNameReplica.KNOWS_SERVER));
       hosts.resolveTo(1);
 
+      // It cannot know which of the two is the right one.
+      awaitState(misled, "follows nobody");
+      assertFindNoLeader(misled);
+      assertThat(misled.errors()).contains("another etcd", "restart this replica");
+    }
+
+    @Test
+    void aStandbyThatDnsLeadsToAnotherEtcdStandsBackUntilDnsIsCorrected() throws Exception {
+      placeOurs(1, false);
+      placeUnrelated(2, false);
+      hosts.resolveTo(1);
+      awaitState(startAt("holder", false, SECOND_NAME), HostNameReplica.LEADS);
+      LoggedProcess standby = startStandby(false);
+
+      hosts.resolveTo(2);
+      awaitStandingBack(standby, "another etcd", "127.0.9.2", "127.0.9.1");
+      awaitState(standby, "follows nobody");
+      assertFindNoLeader(standby);
+
+      hosts.resolveTo(1);
       awaitOneLeader();
+    }
+
+    @Test
+    void aStandbyGoesOnAtItsOtherEndpoint() throws Exception {
+      placeOurs(1, false);
+      placeOurs(3, false);
+      placeUnrelated(2, false);
+      hosts.resolveTo(3);
+      LoggedProcess holder = startAt("holder", false, SECOND_NAME);
+      awaitState(holder, HostNameReplica.LEADS);
+      LoggedProcess standby = startAt("standby", false, NAME, SECOND_NAME);
+      standby.await(() -> standby.errors().contains(HostNameReplica.KNOWS_SERVER));
+
+      // The last good address is down, so only the other endpoint can contradict DNS.
+      hosts.resolveTo(2);
+      hosts.vacate(3);
+      awaitStandingBack(standby, "another etcd", "127.0.9.2", SECOND_NAME);
+      awaitOneLeader();
+
+      holder.kill();
+      awaitState(standby, HostNameReplica.LEADS);
+    }
+
+    @Test
+    void aStandbyPassesOverAnotherEtcdAtAForgottenAddress() throws Exception {
+      placeOurs(1, false);
+      placeOurs(3, false);
+      placeUnrelated(2, false);
+      hosts.resolveTo(3);
+      awaitState(startAt("holder", false, SECOND_NAME), HostNameReplica.LEADS);
+      LoggedProcess standby = startStandby(false);
+
+      hosts.resolveTo(2, 3);
+      hosts.endConnectionsAt(3);
+
+      awaitStandingBack(standby, "another etcd");
+      awaitOneLeader();
+    }
+
+    /** An etcd that was restored from a backup has the same identity too. */
+    @Test
+    void aHolderFollowsItsEtcdToANewAddressWhileTheOldOneAnswers() throws Exception {
+      LoggedProcess holder = startHolder(false);
+      holder.await(() -> holder.errors().contains(HostNameReplica.KNOWS_SERVER));
+      int before = hosts.connectionsAt(2);
+
+      placeOurs(2, false);
+      hosts.resolveTo(2);
+      holder.await(() -> hosts.connectionsAt(2) > before);
+
+      hosts.vacate(1);
+      startStandby(false);
+      assertThat(holder.errors()).doesNotContain("another etcd");
+    }
+
+    @ParameterizedTest(name = "at the address {0}")
+    @ValueSource(ints = {1, 2})
+    void aHolderFollowsAnEtcdThatWasCreatedAnew(int host) throws Exception {
+      LoggedProcess holder = startHolder(false);
+      holder.await(() -> holder.errors().contains(HostNameReplica.KNOWS_SERVER));
+
+      hosts.vacate();
+      awaitState(holder, "follows nobody");
+      placeUnrelated(host, false);
+      hosts.resolveTo(host);
+
+      awaitState(holder, HostNameReplica.LEADS);
+      assertThat(holder.errors()).doesNotContain("another etcd");
+    }
+
+    @Test
+    void aPlannedSwitchWaitsUntilTheOldEtcdStops() throws Exception {
+      LoggedProcess holder = startHolder(false);
+      holder.await(() -> holder.errors().contains(HostNameReplica.KNOWS_SERVER));
+
+      placeUnrelated(2, false);
+      hosts.resolveTo(2);
+      awaitState(holder, "follows nobody");
+      assertFindNoLeader(holder);
+
+      hosts.vacate(1);
+      awaitState(holder, HostNameReplica.LEADS);
     }
   }
 
@@ -85,6 +191,56 @@ class HostNamesTest {
           closedLater(SingleNode.start(home, hosts.withPort(name), options.toArray(String[]::new)));
       node.awaitOutput("this node leads");
       return node;
+    }
+
+    @Test
+    void aNewReplicaPassesOverAnotherClusterAtOneOfThreeUrls() throws Exception {
+      startHolder(false);
+      placeUnrelated(2, false);
+      hosts.resolveTo(2);
+
+      LoggedProcess standby = startAt("standby", false, NAME, SECOND_NAME, THIRD_NAME);
+
+      awaitStandingBack(standby, hosts.withPort(NAME) + " leads to another cluster");
+      awaitOneLeader();
+    }
+
+    @Test
+    void aNewReplicaStandsBackWhileItsTwoUrlsLeadToDifferentClusters() throws Exception {
+      startHolder(false);
+      placeUnrelated(2, false);
+      hosts.resolveTo(2);
+
+      LoggedProcess standby = startAt("standby", false, NAME, SECOND_NAME);
+      awaitStandingBack(standby, "different clusters", NAME, SECOND_NAME);
+
+      hosts.resolveTo(1);
+      hosts.vacate(2);
+      awaitOneLeader();
+    }
+
+    @Test
+    void aNewReplicaNeedsOnlyOneValidUrl() throws Exception {
+      hosts.dropPacketsAt(2);
+      placeOurs(1, false);
+      hosts.resolveTo(2);
+
+      awaitState(
+          startAt("holder", false, NAME, "unknown.test", "127.0.9.3", SECOND_NAME),
+          HostNameReplica.LEADS);
+    }
+
+    @Test
+    void aNewReplicaPassesOverAnotherClusterAtAForgottenAddress() throws Exception {
+      placeUnrelated(2, false);
+      hosts.resolveTo(1, 2);
+
+      LoggedProcess early = start("early", false);
+      awaitStandingBack(early, "127.0.9.2", "another cluster");
+
+      placeOurs(1, false);
+      awaitState(early, HostNameReplica.LEADS);
+      startStandby(false);
     }
 
     @Test
