@@ -4,6 +4,7 @@ import io.election.framework.entities.Comparison.Difference;
 import io.election.framework.entities.Comparison.Fetched;
 import java.util.ArrayList;
 import java.util.List;
+import org.hibernate.FlushMode;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.Status;
@@ -17,6 +18,9 @@ final class CallerViews {
   private final HeldCall call;
   private final HeldSession held;
   private final List<Runnable> afterBody = new ArrayList<>();
+
+  /** The read-only entities that the body may change. */
+  private final List<Object> writable = new ArrayList<>();
 
   CallerViews(HeldCall call, HeldSession held) {
     this.call = call;
@@ -55,19 +59,43 @@ final class CallerViews {
     PersistenceContext context = held.context();
     EntityEntry entry = context.getEntry(entity);
     context.setReadOnly(entity, context.isDefaultReadOnly());
+    writable.add(entity);
     afterBody.add(
         () -> {
           if (entry.equals(context.getEntry(entity))
               && entry.getStatus() != Status.DELETED
-              && !held.values.isChanged(entity)) {
+              && !awaitsFlush(entity)) {
             giveBack.forEach(Runnable::run);
             context.setReadOnly(entity, true);
           }
         });
   }
 
+  /** An entity that stayed writable until a later flush would store its caller's changes too. */
   void giveBack() {
-    afterBody.forEach(Runnable::run);
-    afterBody.clear();
+    try {
+      if (mayFlush() && writable.stream().anyMatch(this::awaitsFlush)) {
+        held.session.flush();
+      }
+    } finally {
+      afterBody.forEach(Runnable::run);
+      afterBody.clear();
+      writable.clear();
+    }
+  }
+
+  private boolean mayFlush() {
+    return !writable.isEmpty()
+        && held.session.isTransactionInProgress()
+        && held.session.getHibernateFlushMode() != FlushMode.MANUAL;
+  }
+
+  private boolean awaitsFlush(Object entity) {
+    EntityEntry entry = held.context().getEntry(entity);
+    return entry != null
+        && entry.getStatus() == Status.MANAGED
+        && (held.values.isChanged(entity, entry)
+            || Values.collectionsOf(entry.getPersister(), entity).stream()
+                .anyMatch(held.values::isChangedCollection));
   }
 }

@@ -51,7 +51,7 @@ final class Lookups {
     if (!call.own.contains(entry)) {
       Reason reason = call.current.contains(entry) ? Reason.AGAIN : Reason.LOOKUP;
       if (!call.rereading.makeCurrent(List.of(entity), reason).isEmpty()) {
-        held.outdated.missed(entity);
+        held.outdated.missed(entity, true);
         return false;
       }
       call.own.add(entry);
@@ -80,6 +80,7 @@ final class Lookups {
                         || Arrays.stream(type.getQuerySpaces()).anyMatch(tables::contains)));
     Set<Object> gone = Collections.newSetFromMap(new IdentityHashMap<>());
     gone.addAll(call.rereading.makeCurrent(candidates, Reason.LOOKUP));
+    gone.forEach(entity -> held.outdated.missed(entity, false));
     candidates.removeIf(gone::contains);
     follow(candidates, Reason.LOOKUP);
   }

@@ -1,9 +1,7 @@
 package io.election.framework.entities;
 
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
@@ -21,8 +19,8 @@ final class OutdatedEntities {
   private final Values values;
   private final PersistenceContext context;
 
-  /** What a find has missed. */
-  private final Set<Object> missed = Collections.newSetFromMap(new IdentityHashMap<>(0));
+  /** What a lookup has missed, and whether that was a find of its id. */
+  private final IdentityHashMap<Object, Boolean> missed = new IdentityHashMap<>(0);
 
   private boolean hasFailed;
 
@@ -94,20 +92,24 @@ final class OutdatedEntities {
         && type.findModified(row, loaded, entity, values.session()) == null;
   }
 
-  void missed(Object entity) {
-    missed.add(entity);
+  void missed(Object entity, boolean isFind) {
+    missed.merge(entity, isFind, Boolean::logicalOr);
   }
 
-  /** A new entity may take the id of one that a find has missed. */
-  void beforeSave(Object entity) {
+  /**
+   * A new entity may take the id of one that a lookup has missed. A merge may bring an old copy
+   * back, so it needs a find: a query may have looked for other rows.
+   */
+  void beforeSave(Object entity, boolean isMerge) {
     if (missed.isEmpty() || values.held(entity) != null) {
       return;
     }
-    missed.removeIf(old -> context.getEntry(old) == null);
-    for (Object old : missed) {
-      if (values.keyOf(old).equals(values.keyOf(entity))) {
-        Detaching.detach(values.session(), old);
-      }
-    }
+    missed.keySet().removeIf(old -> context.getEntry(old) == null);
+    missed.forEach(
+        (old, isFind) -> {
+          if ((isFind || !isMerge) && values.keyOf(old).equals(values.keyOf(entity))) {
+            Detaching.detach(values.session(), old);
+          }
+        });
   }
 }

@@ -83,7 +83,7 @@ final class Writes {
         && !isOwnRow(entry)
         && (entry.getStatus() == Status.DELETED
             || (entry.getStatus() == Status.MANAGED
-                && (held.values.isChanged(entity, entry) || overwritesElements(entity, entry))));
+                && (held.values.isDirty(entity, entry) || overwritesElements(entity, entry))));
   }
 
   private Way wayOf(List<Object> entities) {
@@ -98,7 +98,7 @@ final class Writes {
   /** An update keeps what others have written, unless the body may have relied on the old value. */
   private void plan(Object entity, @Nullable Object[] row, List<Runnable> steps) {
     EntityEntry entry = context.getEntry(entity);
-    boolean isUnseen = !call.isApart && !call.current.contains(entry);
+    boolean isUnseen = !call.isApart && !call.current.contains(entry) && isChanged(entity, entry);
     boolean isByBody = call.isApart || leftToBody.contains(entity);
     for (Difference found : call.rereading.compare(entity, row, this::overwritesRows)) {
       if (call.isLocked && (isUnseen ? found.isForeign() : isByBody && !(found instanceof Old))) {
@@ -107,6 +107,12 @@ final class Writes {
         steps.add(() -> held.assignments.assign(entity, old, call));
       }
     }
+  }
+
+  private boolean isChanged(Object entity, EntityEntry entry) {
+    return entry.getStatus() == Status.DELETED
+        || held.values.isChanged(entity, entry)
+        || overwritesElements(entity, entry);
   }
 
   private boolean overwritesElements(Object entity, EntityEntry entry) {
@@ -124,7 +130,7 @@ final class Writes {
         && !role.isOneToMany()
         && !(call.isApart
             && (all instanceof Set || held.lent.contains(context.getEntry(all.getOwner()))))
-        && (all.isDirty() || !all.equalsSnapshot(role));
+        && held.values.isChangedCollection(all);
   }
 
   /** A refresh or a rollback replaces the entry, and the caller's value with it. */
