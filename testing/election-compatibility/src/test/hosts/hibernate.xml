@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The libraries against which SpringVersionsTest links the package entities, and with which it runs LazyCollection.java. -->
+<!-- The libraries against which SpringVersionsTest links the package entities, and with which it runs Oracle. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.acme</groupId>
@@ -13,9 +13,9 @@
       <version>${host.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <version>2.6.260</version>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.10</version>
     </dependency>
   </dependencies>
 </project>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.SqlServer;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SpringVersionsTest {
 
   private static final String STARTER = "frameworks/election-spring-boot-starter";
+  private static final String FRAMEWORK = "frameworks/election-framework";
   private static final String ENTITIES = "io/election/framework/entities/";
 
   @TempDir Path directory;
@@ -44,17 +46,21 @@ class SpringVersionsTest {
     }
   }
 
-  /** WildFly has this line. */
+  /** WildFly has this line. The program {@code Oracle} is that of {@code EntitiesPropertyTest}. */
   @Test
   void oldestHibernate() throws IOException {
-    try (URLClassLoader loader = new Hosts(directory).load("hibernate", "6.6.0.Final", List.of())) {
+    try (URLClassLoader loader = new Hosts(directory).load("hibernate", "6.6.0.Final", List.of());
+        SqlServer server = SqlServer.start(SqlServer.Kind.POSTGRESQL)) {
+      Stream<String> classPath =
+          Stream.concat(
+                  Stream.of(loader.getURLs()).map(url -> Path.of(URI.create(url.toString()))),
+                  Stream.of(Hosts.classesOf(FRAMEWORK).resolveSibling("test-classes")))
+              .map(Path::toString);
+      String seeds = System.getProperty("entities.seeds", "20");
+
       assertThat(problemsWithHibernate(loader)).isEmpty();
-      assertThat(
-              run(
-                  "LazyCollection",
-                  Stream.of(loader.getURLs())
-                      .map(url -> Path.of(URI.create(url.toString())).toString())))
-          .contains("the order has [tea]");
+      assertThat(java(classPath, "io.election.framework.entities.Oracle", server.url(), seeds))
+          .contains("Hibernate 6.6.0.Final: {");
     }
   }
 
@@ -79,8 +85,7 @@ class SpringVersionsTest {
   /** No host here has EclipseLink. */
   private static Map<String, Set<String>> problemsWithHibernate(ClassLoader loader)
       throws IOException {
-    Map<String, Set<String>> problems =
-        Hosts.problems(loader, List.of("frameworks/election-framework"));
+    Map<String, Set<String>> problems = Hosts.problems(loader, List.of(FRAMEWORK));
     problems
         .keySet()
         .removeIf(name -> !name.startsWith(ENTITIES) || name.startsWith(ENTITIES + "EclipseLink"));
@@ -88,11 +93,16 @@ class SpringVersionsTest {
   }
 
   private static String run(String program, Stream<String> classPath) {
-    return LoggedProcess.run(
-        LocalHost.jdk("java"),
-        "-XX:TieredStopAtLevel=1",
-        "-Dnet.bytebuddy.experimental=true",
-        "--class-path=" + classPath.collect(Collectors.joining(File.pathSeparator)),
-        "src/test/hosts/org/acme/" + program + ".java");
+    return java(classPath, "src/test/hosts/org/acme/" + program + ".java");
+  }
+
+  private static String java(Stream<String> classPath, String... arguments) {
+    Stream<String> java =
+        Stream.of(
+            LocalHost.jdk("java"),
+            "-XX:TieredStopAtLevel=1",
+            "-Dnet.bytebuddy.experimental=true",
+            "--class-path=" + classPath.collect(Collectors.joining(File.pathSeparator)));
+    return LoggedProcess.run(Stream.concat(java, Stream.of(arguments)).toArray(String[]::new));
   }
 }

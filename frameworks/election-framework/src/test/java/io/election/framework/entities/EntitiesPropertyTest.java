@@ -1,76 +1,57 @@
 package io.election.framework.entities;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.fixtures.servers.SqlServer;
-import io.election.framework.entities.model.Trials;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Objects;
-import java.util.function.BiConsumer;
-import java.util.stream.LongStream;
-import org.hibernate.bytecode.enhance.spi.DefaultEnhancementContext;
-import org.hibernate.bytecode.enhance.spi.Enhancer;
-import org.hibernate.bytecode.enhance.spi.UnloadedField;
-import org.hibernate.bytecode.internal.bytebuddy.BytecodeProviderImpl;
+import io.election.framework.entities.Oracle.Case;
+import io.election.framework.entities.Oracle.Fault;
+import io.election.framework.entities.Oracle.Verdict;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** A body sees and stores what it would with a new entity manager, or is refused; see Trials. */
+/**
+ * A locked call is right, or fails for a cause that the guide names, and is never worse than on
+ * plain Hibernate. A fault is reported with its least program, which belongs in {@code cases.txt}.
+ */
 @Timeout(3600)
 class EntitiesPropertyTest {
   private static final long FIRST = Long.getLong("entities.first", 1);
-  private static final long COUNT = Long.getLong("entities.seeds", 25);
+  private static final long COUNT = Long.getLong("entities.seeds", 40);
 
-  @Test
-  @SuppressWarnings("unchecked") // The class is Trials, from another loader.
-  void bodySeesAndStoresWhatANewEntityManagerWould() throws Exception {
-    List<Long> seeds = LongStream.range(FIRST, FIRST + COUNT).boxed().toList();
-    Thread thread = Thread.currentThread();
-    ClassLoader plain = thread.getContextClassLoader();
-    try (SqlServer server = SqlServer.start(SqlServer.Kind.POSTGRESQL)) {
-      for (ClassLoader loader : List.of(plain, new Enhancing(plain))) {
-        thread.setContextClassLoader(loader);
-        Object trials = loader.loadClass(Trials.class.getName()).getConstructor().newInstance();
-        ((BiConsumer<String, List<Long>>) trials).accept(server.url(), seeds);
-      }
-    } finally {
-      thread.setContextClassLoader(plain);
+  private static SqlServer server;
+  private static Oracle oracle;
+
+  @BeforeAll
+  static void start() throws Exception {
+    server = SqlServer.start(SqlServer.Kind.POSTGRESQL);
+    oracle = new Oracle(server.url());
+  }
+
+  @AfterAll
+  static void stop() {
+    try (SqlServer _ = server;
+        Oracle _ = oracle) {
+      // Either is null if the start has failed.
     }
   }
 
-  /** Gives the model lazy attributes and its own tracking of changes, as Quarkus does. */
-  private static final class Enhancing extends ClassLoader {
-    private final Enhancer enhancer =
-        new BytecodeProviderImpl()
-            .getEnhancer(
-                new DefaultEnhancementContext() {
-                  @Override
-                  public boolean doBiDirectionalAssociationManagement(UnloadedField field) {
-                    return false;
-                  }
-                });
+  @Test
+  void drawnProgramsHaveNoFault() {
+    System.out.println(oracle.requireNoFault(FIRST, COUNT));
+  }
 
-    Enhancing(ClassLoader parent) {
-      super(parent);
-    }
+  @ParameterizedTest
+  @MethodSource("io.election.framework.entities.Oracle#cases")
+  void namedProgramEndsAsListed(Case named) {
+    Verdict verdict = oracle.judge(named.program());
 
-    @Override
-    protected synchronized Class<?> loadClass(String name, boolean resolve)
-        throws ClassNotFoundException {
-      Class<?> known = findLoadedClass(name);
-      if (known != null || !name.startsWith(Trials.class.getPackageName())) {
-        return known != null ? known : super.loadClass(name, resolve);
-      }
-      try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
-        if (file == null) {
-          throw new ClassNotFoundException(name);
-        }
-        byte[] plain = file.readAllBytes();
-        byte[] bytes = Objects.requireNonNullElse(enhancer.enhance(name, plain), plain);
-        return defineClass(name, bytes, 0, bytes.length);
-      } catch (IOException unreadable) {
-        throw new ClassNotFoundException(name, unreadable);
-      }
-    }
+    assertThat(verdict)
+        .as("%s: %s", named, verdict.detail())
+        .extracting(Verdict::plain, Verdict::ours, Verdict::fault)
+        .containsExactly(named.plain(), named.ours(), Fault.NONE);
   }
 }
