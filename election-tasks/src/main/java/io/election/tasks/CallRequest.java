@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +39,18 @@ final class CallRequest {
   /** What the container hears if the caller awaits the lock; null for an inner call. */
   volatile @Nullable GrantedCall grant;
 
+  /** With these, {@link CallDeadlines} orders the calls. */
+  long checkNanos;
+
+  long arrival;
+
   private final NameLock lock;
   private final @Nullable GuardedCall outer = CallNesting.innermost();
   private final boolean hasCaller = CallNesting.hasCaller();
   private final @Nullable GuardedCall job = CallNesting.job();
   private final boolean hasOwnWait;
   private final boolean isSkippable;
-  private final AtomicLong behindCancelledNanos = new AtomicLong();
-  private long lookedNanos;
-  private @Nullable SeenHolder firstSeen;
+  private final long cancelledBeforeNanos;
 
   CallRequest(
       NameLock lock,
@@ -64,7 +66,7 @@ final class CallRequest {
     this.statedNanos =
         wait == null ? 0 : Math.min(TimeUnit.NANOSECONDS.convert(wait), LONGEST_WAIT_NANOS);
     this.sinceNanos = lock.campaign.nanos();
-    this.lookedNanos = sinceNanos;
+    this.cancelledBeforeNanos = lock.cancelled.keptNanos();
   }
 
   /** O6: returns how long it waits for a busy name. */
@@ -74,7 +76,12 @@ final class CallRequest {
     }
     long usual = isSkippable ? lock.renewalNanos() : lock.usualWaitNanos();
     return (isInJob() ? Math.max(usual, CallNesting.WAIT_IN_JOB.toNanos()) : usual)
-        + behindCancelledNanos.get();
+        + behindCancelledNanos();
+  }
+
+  /** O12: that time counts against neither the usual wait nor the bound. */
+  private long behindCancelledNanos() {
+    return lock.cancelled.keptNanos() - cancelledBeforeNanos;
   }
 
   private boolean isInJob() {
@@ -83,7 +90,7 @@ final class CallRequest {
 
   /** Returns how long it waits for a server that does not answer. */
   private long boundNanos() {
-    long least = lock.usualWaitNanos() + behindCancelledNanos.get();
+    long least = lock.usualWaitNanos() + behindCancelledNanos();
     return Math.max(waitNanos(), least) + NameLock.SLACK_NANOS;
   }
 
@@ -121,16 +128,24 @@ final class CallRequest {
     return sinceNanos + (hasOwnWait ? Math.max(most / 4, Math.min(statedNanos, most)) : most);
   }
 
-  /** Returns why the call waits no longer for a name that it has not got. */
+  boolean hasWaited(long now) {
+    return now - sinceNanos >= waitNanos();
+  }
+
+  /** Returns when the time alone may next change its {@link #refusal}. */
+  long nextCheckNanos(long now) {
+    long left = (hasWaited(now) ? boundNanos() : waitNanos()) - (now - sinceNanos);
+    // Nothing reports the end of its job, which shortens the wait.
+    return now + (!hasOwnWait && isInJob() ? Math.min(left, lock.renewalNanos()) : left);
+  }
+
+  /**
+   * Returns why the call waits no longer for a name that it has not got. {@link CallDeadlines} must
+   * watch each fact that this reads.
+   */
   Optional<CallDenial> refusal(long now) {
     long waited = now - sinceNanos;
     boolean leads = election.isLeader();
-    if (lock.cancelled.keepName()) {
-      // O12: that time counts against neither the usual wait nor the bound.
-      behindCancelledNanos.addAndGet(now - lookedNanos);
-      lock.cancelled.reportDelay();
-    }
-    lookedNanos = now;
     long wait = waitNanos();
     SeenHolder seen = lock.holderSince(sinceNanos).orElse(null);
     // A holder from early in the wait says nothing about its end: the server may have failed since.
@@ -169,11 +184,8 @@ final class CallRequest {
    * another client once it has outlived a lease.
    */
   private boolean isRival(SeenHolder seen) {
-    if (firstSeen == null || firstSeen.leader().term() != seen.leader().term()) {
-      firstSeen = seen;
-    }
-    return !lock.campaign.isOwn(seen.leader())
-        || seen.askedNanos() - firstSeen.answeredNanos() >= lock.expiryNanos();
+    long first = sinceNanos + Math.max(0, lock.firstSeenNanos(seen) - sinceNanos);
+    return !lock.campaign.isOwn(seen.leader()) || seen.askedNanos() - first >= lock.expiryNanos();
   }
 
   /** No rival was seen at the end of the wait, so the name does not count as busy. */

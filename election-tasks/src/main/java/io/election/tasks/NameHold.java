@@ -8,18 +8,16 @@ import io.election.tasks.schedule.RunLock;
 import io.election.tasks.schedule.RunLock.Need;
 import io.election.tasks.schedule.RunLock.Place;
 import java.lang.System.Logger.Level;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +47,9 @@ final class NameHold {
 
   final NameLock lock;
 
+  /** Its rank among the holds of direct calls. */
+  final long arrival;
+
   /** Completes when it has ended. */
   final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -66,7 +67,7 @@ final class NameHold {
   private final RunLock.@Nullable Entrant member;
 
   private final @Nullable Object context;
-  private final Queue<CallRequest> waiting = new ArrayDeque<>();
+  private final SequencedSet<CallRequest> waiting = new LinkedHashSet<>();
   private final List<CallRequest> answered = new ArrayList<>();
 
   /** The present call and its inner calls, as far as they have not ended. */
@@ -99,7 +100,8 @@ final class NameHold {
     this.monitor = lock.runs();
     this.asyncCalls = new AsyncQueue(this);
     this.context = context;
-    this.member = monitor.join(lock.campaign::wake);
+    this.arrival = lock.holds.nextArrival();
+    this.member = monitor.joinAsCall();
     this.state = State.ASKING;
   }
 
@@ -109,6 +111,7 @@ final class NameHold {
     this.monitor = lock.runs();
     this.asyncCalls = new AsyncQueue(this);
     this.context = null;
+    this.arrival = -1;
     this.member = null;
     this.state = State.HELD;
     attach(run);
@@ -127,19 +130,35 @@ final class NameHold {
   }
 
   /** Queues a request, and returns whether a sibling is ahead of it. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller has the outcome.
   boolean add(CallRequest request) {
     calls.removeIf(GuardedCall::hasEnded);
     boolean followsSibling = !calls.isEmpty() || !waiting.isEmpty();
     request.hold = this;
     request.waits = followsSibling;
     waiting.add(request);
+    // A subscriber cancels the future itself.
+    request.answer.whenComplete(
+        (_, cancellation) -> {
+          if (cancellation != null) {
+            withdrawn(request);
+          }
+        });
     if (lock.campaign.isOver() && state == State.ASKING) {
       answer(request, request.denied(lock.left(request.description)));
     } else if (state == State.ASKING) {
       request.waits = true;
+      lock.deadlines.add(request);
       show(Place.NOWHERE, Need.NAME);
     }
     return followsSibling;
+  }
+
+  private void withdrawn(CallRequest request) {
+    synchronized (monitor) {
+      dequeue(request);
+    }
+    lock.campaign.wake();
   }
 
   /** The next holder would otherwise not see the writes of the calling thread's transaction. */
@@ -165,7 +184,11 @@ final class NameHold {
 
   private void setTransaction(@Nullable Object thread) {
     synchronized (monitor) {
+      lock.holds.unshare(this, transaction);
       transaction = thread;
+      if (excludesOthers()) {
+        lock.holds.share(this, thread);
+      }
     }
     settle();
   }
@@ -251,10 +274,13 @@ final class NameHold {
 
   private void goOn() {
     calls.removeIf(GuardedCall::hasEnded);
-    waiting.removeIf(request -> request.answer.isDone());
-    while (state != State.ASKING && !waiting.isEmpty()) {
-      CallRequest next = waiting.element();
-      if (!LeadershipView.lasts(Objects.requireNonNull(first))) {
+    while (!waiting.isEmpty()) {
+      CallRequest next = waiting.getFirst();
+      if (next.answer.isDone()) {
+        dequeue(next);
+      } else if (state == State.ASKING) {
+        break;
+      } else if (!LeadershipView.lasts(Objects.requireNonNull(first))) {
         String cause = "an earlier call of its transaction or context has lost " + lock.name;
         answer(next, next.denied(CallDenial.of(next.description, cause, Reason.LEASE_LOST)));
       } else if (calls.isEmpty()) {
@@ -272,6 +298,8 @@ final class NameHold {
       state = calls.isEmpty() ? State.ENDED : State.FREED;
       if (member != null) {
         member.leave();
+        lock.holds.unshare(this, transaction);
+        lock.holds.unshare(this, HoldQueue.keyOf(context));
       }
     }
     // A run lasts as long as its hold, and the job's firings are skipped meanwhile.
@@ -288,6 +316,14 @@ final class NameHold {
   private void answer(CallRequest request, GuardedCall call) {
     request.decided = call;
     answered.add(request);
+    dequeue(request);
+  }
+
+  private void dequeue(CallRequest request) {
+    lock.holds.wake(this);
+    if (state == State.ASKING) {
+      lock.deadlines.remove(request);
+    }
     waiting.remove(request);
   }
 
@@ -332,10 +368,7 @@ final class NameHold {
 
   /** Decides what is due. {@link #deliver} must follow. */
   void advance(long now) {
-    waiting.removeIf(request -> request.answer.isDone());
-    if (state == State.ASKING) {
-      ask(now);
-    } else if (state == State.HELD && !LeadershipView.lasts(Objects.requireNonNull(latest))) {
+    if (state == State.HELD && !LeadershipView.lasts(Objects.requireNonNull(latest))) {
       lose(latest.term(), now);
     } else if (state == State.ASKING_AGAIN) {
       askAgain();
@@ -344,16 +377,23 @@ final class NameHold {
     goOn();
   }
 
-  private void ask(long now) {
-    CallRequest next = waiting.peek();
-    if (next != null && !take(next.election, now)) {
-      refuse(request -> request.refusal(now));
+  /** Takes the name if it can. It must be the first hold that asks. */
+  void ask(long now) {
+    if (state == State.ASKING && !waiting.isEmpty() && take(waiting.getFirst().election, now)) {
+      // Its calls now wait only for each other.
+      waiting.forEach(lock.deadlines::remove);
+      lookedNanos = now;
     }
+    goOn();
   }
 
-  private void refuse(Function<CallRequest, Optional<CallDenial>> refusal) {
-    for (CallRequest request : List.copyOf(waiting)) {
-      refusal.apply(request).ifPresent(denial -> answer(request, request.denied(denial)));
+  void refuse(CallRequest request, CallDenial denial) {
+    if (state == State.ASKING && waiting.contains(request)) {
+      answer(request, request.denied(denial));
+      goOn();
+    } else {
+      // S5: an error has left it behind.
+      lock.deadlines.remove(request);
     }
   }
 
@@ -416,13 +456,13 @@ final class NameHold {
     Objects.requireNonNull(member).update(place, need, RunLock.NO_RECORD);
   }
 
-  /** Returns the times from which it has to know who holds the name. */
-  LongStream lookNanos(long now) {
-    return state == State.ASKING
-        ? waiting.stream().mapToLong(CallRequest::lookNanos)
-        : state == State.ASKING_AGAIN
-            ? LongStream.of(now - NameLock.LOOK_NANOS)
-            : LongStream.empty();
+  boolean asksAgain() {
+    return state == State.ASKING_AGAIN;
+  }
+
+  /** Returns whether its calls wait for the name, and it has no answer to deliver. */
+  boolean onlyWaits() {
+    return state == State.ASKING && !waiting.isEmpty() && answered.isEmpty();
   }
 
   boolean awaitsOnlyCommit() {

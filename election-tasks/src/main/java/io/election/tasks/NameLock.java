@@ -7,10 +7,8 @@ import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign.SeenHolder;
 import io.election.tasks.schedule.RunLock;
 import io.election.tasks.schedule.RunLock.Place;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,26 +34,26 @@ public final class NameLock {
   final NameCampaign campaign;
   final Container container;
   final CancelledCalls cancelled;
+  final HoldQueue holds = new HoldQueue();
+  final CallDeadlines deadlines = new CallDeadlines(this);
 
   private volatile @Nullable ExpectedJobs expected;
 
   /** Its monitor guards the fields below, and those of the holds. */
   private final RunLock runs = new RunLock(this::changed);
 
-  /** The holds of direct calls, until the name is released. */
-  private final Set<NameHold> holds = new LinkedHashSet<>();
-
   private final Turns turns;
   private boolean isAsking;
   private long lookedNanos;
   private long ownToken;
+  private @Nullable SeenHolder firstSeen;
 
   /** Makes the lock of a name that is not asked for yet. */
   public NameLock(String name, NameCampaign campaign, Container container) {
     this.name = name;
     this.campaign = campaign;
     this.container = container;
-    this.cancelled = new CancelledCalls(name);
+    this.cancelled = new CancelledCalls(name, campaign);
     this.lookedNanos = campaign.nanos();
     this.turns = new Turns(lookedNanos, campaign.handsOverQuickly());
   }
@@ -79,14 +77,14 @@ public final class NameLock {
   /** Returns whether a call holds the name or waits for it. */
   public boolean hasCalls() {
     synchronized (runs) {
-      return holds.stream().anyMatch(NameHold::excludesOthers);
+      return holds.excludeOthers();
     }
   }
 
   /** Returns the direct call that has the name. */
   public Optional<HoldingCall> holding() {
     synchronized (runs) {
-      return holds.stream().flatMap(hold -> hold.holding().stream()).findFirst();
+      return holds.awake().stream().flatMap(hold -> hold.holding().stream()).findFirst();
     }
   }
 
@@ -116,7 +114,7 @@ public final class NameLock {
   /** Returns whether the calling thread's transaction has the name from an earlier call. */
   boolean isKeptForTransaction() {
     synchronized (runs) {
-      return holds.stream().anyMatch(hold -> hold.isKeptFor(campaign.caller()));
+      return holds.isKeptFor(campaign.caller());
     }
   }
 
@@ -127,19 +125,20 @@ public final class NameLock {
     NameHold hold;
     boolean followsSibling;
     synchronized (runs) {
-      Object thread = campaign.caller();
-      hold =
-          holds.stream()
-              .filter(open -> open.isSharedWith(thread, context))
-              .findFirst()
-              .orElseGet(() -> new NameHold(this, context));
-      if (!campaign.isOver()) {
-        holds.add(hold);
-      }
+      hold = holds.ofSiblings(campaign.caller(), context).orElseGet(() -> newHold(context));
       followsSibling = hold.add(request);
     }
     hold.settle();
     return followsSibling;
+  }
+
+  private NameHold newHold(@Nullable Object context) {
+    NameHold hold = new NameHold(this, context);
+    if (!campaign.isOver()) {
+      holds.add(hold);
+      holds.share(hold, HoldQueue.keyOf(context));
+    }
+    return hold;
   }
 
   /**
@@ -153,17 +152,16 @@ public final class NameLock {
     synchronized (runs) {
       now = campaign.nanos();
       askIfNeeded(now);
-      open = List.copyOf(holds);
-      open.forEach(hold -> hold.advance(now));
-      nanos = watchHolder(now);
+      holds.advance(now);
+      deadlines.refuse(now);
+      open = holds.awake();
+      nanos = watchHolder(open, now);
     }
     open.forEach(NameHold::deliver);
     synchronized (runs) {
-      for (NameHold hold : open) {
-        if (hold.isOver() && (isAsking || campaign.isKept() || campaign.isReleased())) {
-          hold.released.complete(null);
-          holds.remove(hold);
-        }
+      open.forEach(holds::putAside);
+      if (holds.awaitRelease() && (isAsking || campaign.isKept() || campaign.isReleased())) {
+        holds.released();
       }
       if (holds.isEmpty() && !runs.isHeld(Place.ELSEWHERE) && turns.isIdle(now)) {
         return IDLE;
@@ -173,26 +171,22 @@ public final class NameLock {
   }
 
   /** Looks the holder up if that is due, and returns the nanoseconds until the next look. */
-  private long watchHolder(long now) {
-    if (holds.size() == 1 && holds.iterator().next().awaitsOnlyCommit()) {
+  private long watchHolder(List<NameHold> open, long now) {
+    if (holds.awaitOnlyCommit()) {
       // K24: a transaction may keep thousands. A loss wakes the lock, and a look detects a freeze.
       return renewalNanos();
     }
-    long next = LOOK_NANOS;
     // G3: the name of a runner that dies expires only while somebody watches it.
     boolean isDue = runs.isHeld(Place.ELSEWHERE) && now - lookedNanos >= renewalNanos();
-    for (long from : holds.stream().flatMapToLong(hold -> hold.lookNanos(now)).toArray()) {
-      if (from - now > 0) {
-        next = Math.min(next, from - now);
-      } else {
-        isDue |= lookedNanos - from < 0 || now - lookedNanos >= LOOK_NANOS;
-      }
+    isDue |= deadlines.needLookAfter(lookedNanos, now);
+    if (deadlines.watchHolder() || open.stream().anyMatch(NameHold::asksAgain)) {
+      isDue |= now - lookedNanos >= LOOK_NANOS;
     }
     if (isDue) {
       lookedNanos = now;
       campaign.lookUp();
     }
-    return next;
+    return Math.min(LOOK_NANOS, deadlines.nextLookNanos(now));
   }
 
   // The holds and their requests ask these under the monitor.
@@ -229,6 +223,14 @@ public final class NameLock {
     return campaign
         .holder()
         .filter(seen -> seen.askedNanos() - nanos >= 0 && seen.leader().term() != ownToken);
+  }
+
+  /** Notes a holder, and returns when the server has first shown its grant. */
+  long firstSeenNanos(SeenHolder seen) {
+    if (firstSeen == null || firstSeen.leader().term() != seen.leader().term()) {
+      firstSeen = seen;
+    }
+    return firstSeen.answeredNanos();
   }
 
   CallDenial left(String description) {

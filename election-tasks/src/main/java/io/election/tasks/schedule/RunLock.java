@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets its members run one at a time, in the order in which they came to wait. The members are the
@@ -37,16 +39,25 @@ public final class RunLock {
   }
 
   private final Runnable onChange;
-  private final Set<Entrant> members = new LinkedHashSet<>();
+
+  /** The members apart from the calls, which have no record and no callback. */
+  private final Set<Entrant> jobs = new LinkedHashSet<>();
 
   // A name may have thousands of members, so they are counted. That needs no memory.
   private final int[] places = new int[Place.values().length];
   private final int[] needs = new int[Need.values().length];
   private long latestToken = NO_RECORD;
   private int unread;
+  private int members;
 
   /** Each member that waits, and when it last had to. One that does not take its turn loses it. */
   private final Map<Entrant, Long> queue = new LinkedHashMap<>();
+
+  /** The calls that need the name and are not in the queue, the oldest first. */
+  private final SequencedSet<Entrant> unqueuedCalls = new LinkedHashSet<>();
+
+  /** When the calls last had to wait; null if none has a place. The first one asks for all. */
+  private @Nullable Long callsAskedNanos;
 
   /** The callback hears each change of a member. */
   public RunLock(Runnable onChange) {
@@ -55,10 +66,50 @@ public final class RunLock {
 
   /** Adds a member. The callback hears when its turn may have come. */
   public synchronized Entrant join(Runnable wake) {
-    Entrant member = new Entrant(wake);
-    members.add(member);
+    Entrant member = new Entrant(wake, false);
+    jobs.add(member);
     tally(member, 1);
     return member;
+  }
+
+  /**
+   * Adds a direct call. Only the oldest call that waits may {@linkplain Entrant#take take} the
+   * lock, and its attempt keeps the places of all.
+   */
+  public synchronized Entrant joinAsCall() {
+    Entrant member = new Entrant(() -> {}, true);
+    tally(member, 1);
+    return member;
+  }
+
+  private void queueCalls(long nowNanos) {
+    callsAskedNanos = nowNanos;
+    while (!unqueuedCalls.isEmpty()) {
+      queue.put(unqueuedCalls.getFirst(), nowNanos);
+      unqueuedCalls.removeFirst();
+    }
+  }
+
+  /** Takes their places from the members that have not asked for a while. */
+  private void expire(long nowNanos) {
+    long limit = FiringPlan.ON_TIME.toNanos();
+    if (callsAskedNanos != null && nowNanos - callsAskedNanos >= limit) {
+      for (Entrant member : List.copyOf(queue.keySet()).reversed()) {
+        if (member.isCall) {
+          unqueuedCalls.addFirst(member);
+          queue.remove(member);
+        }
+      }
+      callsAskedNanos = null;
+    }
+    Iterator<Map.Entry<Entrant, Long>> oldest = queue.entrySet().iterator();
+    while (oldest.hasNext()) {
+      Map.Entry<Entrant, Long> place = oldest.next();
+      if (place.getKey().isCall || nowNanos - place.getValue() < limit) {
+        break;
+      }
+      oldest.remove();
+    }
   }
 
   /** O2: returns whether the replica has work that the name would let it do. */
@@ -69,7 +120,7 @@ public final class RunLock {
   /** Returns whether all records were read in a leadership. Until then a run may be unknown. */
   public synchronized boolean isReadUnder(long token) {
     if (token != latestToken) {
-      List<Entrant> behind = members.stream().filter(member -> !member.hasRead(token)).toList();
+      List<Entrant> behind = jobs.stream().filter(member -> !member.hasRead(token)).toList();
       unread = behind.size();
       latestToken = token;
       // They may rest, and a listener that makes the call holds up the election's event.
@@ -89,6 +140,7 @@ public final class RunLock {
   }
 
   private synchronized void tally(Entrant member, int change) {
+    members += change;
     places[member.place.ordinal()] += change;
     needs[member.need.ordinal()] += change;
     unread += member.hasRead(latestToken) ? 0 : change;
@@ -99,7 +151,7 @@ public final class RunLock {
   }
 
   private boolean isFree() {
-    return count(Place.NOWHERE) == members.size();
+    return count(Place.NOWHERE) == members;
   }
 
   private int count(Place place) {
@@ -113,12 +165,15 @@ public final class RunLock {
   /** One job or call. */
   public final class Entrant {
     private final Runnable wake;
+    private final boolean isCall;
+    private boolean hasLeft;
     private Place place = Place.NOWHERE;
     private Need need = Need.NONE;
     private long readToken = NO_RECORD;
 
-    private Entrant(Runnable wake) {
+    private Entrant(Runnable wake, boolean isCall) {
       this.wake = wake;
+      this.isCall = isCall;
     }
 
     private boolean hasRead(long token) {
@@ -132,8 +187,11 @@ public final class RunLock {
      */
     public void update(Place runs, Need needed, long token) {
       synchronized (RunLock.this) {
-        if ((runs == place && needed == need && token == readToken) || !members.contains(this)) {
+        if ((runs == place && needed == need && token == readToken) || hasLeft) {
           return;
+        }
+        if (isCall && need == Need.NONE && needed != Need.NONE) {
+          unqueuedCalls.add(this);
         }
         boolean wasRead = isRead();
         tally(this, -1);
@@ -143,9 +201,10 @@ public final class RunLock {
         tally(this, 1);
         if (need == Need.NONE) {
           queue.remove(this);
+          unqueuedCalls.remove(this);
         }
         if (!wasRead && isRead()) {
-          members.stream().filter(each -> each.need != Need.NONE).forEach(each -> each.wake.run());
+          jobs.stream().filter(each -> each.need != Need.NONE).forEach(each -> each.wake.run());
         } else if (isFree() && !queue.isEmpty()) {
           queue.keySet().iterator().next().wake.run();
         }
@@ -157,7 +216,9 @@ public final class RunLock {
     public void leave() {
       synchronized (RunLock.this) {
         update(Place.NOWHERE, Need.NONE, NO_RECORD);
-        if (members.remove(this)) {
+        if (!hasLeft) {
+          hasLeft = true;
+          jobs.remove(this);
           tally(this, -1);
         }
       }
@@ -165,16 +226,16 @@ public final class RunLock {
 
     boolean isLockedOut() {
       synchronized (RunLock.this) {
-        return members.size() - count(Place.NOWHERE) > (place == Place.NOWHERE ? 0 : 1);
+        return members - count(Place.NOWHERE) > (place == Place.NOWHERE ? 0 : 1);
       }
     }
 
     /** Returns whether it is this member's turn. Otherwise the member queues up. */
     boolean hasTurn(long nowNanos) {
       synchronized (RunLock.this) {
-        Iterator<Long> oldest = queue.values().iterator();
-        while (oldest.hasNext() && nowNanos - oldest.next() >= FiringPlan.ON_TIME.toNanos()) {
-          oldest.remove();
+        expire(nowNanos);
+        if (isCall) {
+          queueCalls(nowNanos);
         }
         if (isLockedOut() || !(queue.isEmpty() || queue.keySet().iterator().next().equals(this))) {
           queueUp(nowNanos);
