@@ -7,7 +7,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.election.api.LockNames;
 import io.election.engines.Server;
-import io.election.fixtures.servers.PostgreSql;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,9 @@ final class KeysBenchmark {
 
   private static final Logger LOG = Logger.getLogger("io.election");
   private static final String REFERENCE = "spring-integration";
+  private static final String FENCED = "election-fenced";
   private static final int MANY_THREADS = 32;
+  private static final int COUNTED_CALLS = 100;
   private static final long SETTLE_NANOS = SECONDS.toNanos(1);
 
   private final List<String> contenders;
@@ -61,13 +63,16 @@ final class KeysBenchmark {
       for (int round = 0; round <= rounds; round++) {
         for (String contender : contenders) {
           // The first round only warms up.
-          measure(
-              contender, round == 0 ? measureNanos / 5 : measureNanos, server.primary(), distant);
+          measure(contender, round == 0 ? measureNanos / 5 : measureNanos, distant);
         }
         if (round == 0) {
           rows.values().forEach(Map::clear);
         }
         Markdown.progress("round", round, rounds);
+      }
+      SyncedCommits commits = new SyncedCommits(server.primary());
+      for (String contender : contenders) {
+        countCommits(contender, commits, distant);
       }
     }
     Markdown.table("measure | " + String.join(" | ", contenders));
@@ -82,25 +87,16 @@ final class KeysBenchmark {
   }
 
   /** The replicas close after each turn, so that no sweep runs in that of another contender. */
-  private void measure(String contender, long nanos, PostgreSql database, DistantDatabase distant)
-      throws Exception {
+  private void measure(String contender, long nanos, DistantDatabase distant) throws Exception {
     try (KeyReplica ada = KeyReplica.open(contender, "ada", distant.url());
         KeyReplica bob = KeyReplica.open(contender, "bob", distant.url())) {
       // The pool opens its connections first.
       require(ada.write().test(newKey()), "a new key was refused");
       repeat(MANY_THREADS, SETTLE_NANOS, onNewKeys(ada.write()));
-      Map<String, Predicate<String>> tasks = new LinkedHashMap<>();
-      // A fence needs a transaction.
-      boolean isFenced = contender.equals("election-fenced");
-      if (!isFenced) {
-        tasks.put("an empty task", key -> ada.lock().call(key, () -> {}));
-      }
-      tasks.put("a transaction", ada.write());
       for (int threads : List.of(MANY_THREADS, 1)) {
         long length = threads == 1 ? nanos / 5 : nanos;
-        for (Map.Entry<String, Predicate<String>> task : tasks.entrySet()) {
+        for (Map.Entry<String, Predicate<String>> task : tasks(contender, ada).entrySet()) {
           String load = task.getKey() + (threads == 1 ? ", one thread" : ", 32 threads");
-          long commits = commits(database);
           long roundTrips = distant.roundTrips();
           long first = keys.get();
           double rate = sum(repeat(threads, length, onNewKeys(task.getValue()))) * 1e9 / length;
@@ -111,15 +107,10 @@ final class KeysBenchmark {
               Kind.COUNT,
               contender,
               (distant.roundTrips() - roundTrips) / calls);
-          add(
-              load + ": synced commits for one",
-              Kind.COUNT,
-              contender,
-              (commits(database) - commits) / calls);
         }
       }
       // ShedLock cannot wait.
-      if (!isFenced && !contender.equals("shedlock")) {
+      if (!contender.equals(FENCED) && !contender.equals("shedlock")) {
         require(bob.write().test(newKey()), "a new key was refused");
         AtomicLong longestWaitNanos = new AtomicLong();
         double rate =
@@ -138,6 +129,34 @@ final class KeysBenchmark {
     }
   }
 
+  private static Map<String, Predicate<String>> tasks(String contender, KeyReplica replica) {
+    Map<String, Predicate<String>> tasks = new LinkedHashMap<>();
+    // A fence needs a transaction.
+    if (!contender.equals(FENCED)) {
+      tasks.put("an empty task", key -> replica.lock().call(key, () -> {}));
+    }
+    tasks.put("a transaction", replica.write());
+    return tasks;
+  }
+
+  private void countCommits(String contender, SyncedCommits commits, DistantDatabase distant)
+      throws SQLException {
+    try (KeyReplica ada = KeyReplica.open(contender, "ada", distant.url())) {
+      require(ada.write().test(newKey()), "a new key was refused");
+      for (Map.Entry<String, Predicate<String>> task : tasks(contender, ada).entrySet()) {
+        long before = commits.count();
+        for (int call = 0; call < COUNTED_CALLS; call++) {
+          require(task.getValue().test(newKey()), "a new key was refused");
+        }
+        add(
+            task.getKey() + ", one thread: synced commits for one",
+            Kind.COUNT,
+            contender,
+            (commits.count() - before) / (double) COUNTED_CALLS);
+      }
+    }
+  }
+
   private String newKey() {
     return LockNames.of("account", keys.incrementAndGet());
   }
@@ -147,11 +166,6 @@ final class KeysBenchmark {
       require(call.test(newKey()), "a new key was refused");
       return true;
     };
-  }
-
-  /** Counts the transactions that have written, of which only a few roll back. */
-  private static long commits(PostgreSql database) {
-    return Long.parseLong(database.ask("SELECT pg_snapshot_xmax(pg_current_snapshot())").strip());
   }
 
   private void add(String text, Kind kind, String contender, double value) {

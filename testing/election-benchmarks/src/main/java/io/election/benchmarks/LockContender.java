@@ -12,6 +12,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -60,8 +62,14 @@ record LockContender(LockReplica ada, LockReplica bob, Runnable stopServers)
         CuratorFrameworkFactory.newClient(servers.addresses(), new RetryOneTime(1000));
     client.start();
     Callers.require(client.blockUntilConnected(60, SECONDS), "ZooKeeper has not started");
+    // Curator's documentation asks for one mutex for each path.
+    Map<String, InterProcessMutex> mutexes = new ConcurrentHashMap<>();
     return new LockReplica(
-        (name, task) -> runIn(new InterProcessMutex(client, "/" + name), task), client::close);
+        (name, task) ->
+            runIn(
+                mutexes.computeIfAbsent("/" + name, path -> new InterProcessMutex(client, path)),
+                task),
+        client::close);
   }
 
   private static boolean runIn(InterProcessMutex mutex, Runnable task) {
