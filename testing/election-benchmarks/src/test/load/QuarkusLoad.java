@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 
 @ApplicationScoped
 public class QuarkusLoad extends AnnotatedLocks.Accounts {
@@ -18,9 +19,11 @@ public class QuarkusLoad extends AnnotatedLocks.Accounts {
       @Observes Startup event,
       QuarkusLoad accounts,
       Elections elections,
-      LeaderScheduler scheduler) {
+      LeaderScheduler scheduler,
+      DataSource database) {
     Consumer<Runnable> transactions =
         work -> QuarkusTransaction.requiringNew().timeout(TIMEOUT_SECONDS).run(work);
-    new LockLoad(elections, new AnnotatedLocks(accounts, transactions, scheduler)).start();
+    new LockLoad(elections, new AnnotatedLocks(accounts, transactions, scheduler, database))
+        .start();
   }
 }

@@ -29,8 +29,9 @@ public final class Benchmarks {
         locks        the cost of a lock on each engine, beside Curator and an advisory lock
         keys         new keys and a hot key, beside JdbcLockRegistry, ShedLock and an advisory lock
         several-keys one call with 2, 100 and 1,000 keys, beside SELECT FOR UPDATE
-        lock-load    a burst of callers, a transaction with many keys and a busy lock, in plain
-                     Java, Spring Boot and Quarkus; with --beside CHECKOUT, beside that version
+        lock-load    a burst of callers, a transaction with many keys, a busy lock, a crowd on one
+                     key, many sets at once, and transfers beside row locks, in plain Java,
+                     Spring Boot and Quarkus; with --beside CHECKOUT, beside that version
       BENCHMARK --help lists its options with their defaults.
       """;
 

@@ -2,16 +2,20 @@ package io.election.benchmarks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.LeaderCall;
 import io.election.api.Leadership;
 import io.election.api.NotLeaderException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +25,15 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Puts load on the locks of one replica. Each line of the input is a command with numbers, and gets
@@ -36,7 +45,7 @@ public final class LockLoad {
   /** It begins each answer, which goes on with words like {@code calls=12}. */
   public static final String ANSWER = "FIGURES";
 
-  /** The election that a burst must not cost. */
+  /** The election that a burst or a crowd must not cost. */
   public static final String ELECTION = "billing";
 
   /** The keys of a transaction are a multiple of this. */
@@ -66,8 +75,30 @@ public final class LockLoad {
      */
     void holdKeys(long first, BooleanSupplier goesOn);
 
+    /** Runs a task under one key, which is always the same, with a wait of ten minutes. */
+    void callWithHotKey(Runnable task);
+
+    /** Runs a task under all these keys, with the default wait. */
+    void callWithKeys(List<Long> keys, Runnable task);
+
+    /**
+     * Commits a {@link Ledger#transfer} under both keys and a fence, with a wait of two minutes.
+     */
+    void transferWithKeys(long from, long to) throws SQLException;
+
+    /** Commits the same with row locks, and without Election. */
+    void transferWithRowLocks(long from, long to) throws SQLException;
+
     /** Starts a job that runs the task each second. */
     void schedule(Runnable task);
+  }
+
+  private interface Load {
+    void run() throws InterruptedException;
+  }
+
+  private interface Transfer {
+    void commit(long from, long to) throws SQLException;
   }
 
   private final Elections elections;
@@ -102,16 +133,22 @@ public final class LockLoad {
     try (BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
       for (String line = input.readLine(); line != null; line = input.readLine()) {
         String[] words = line.split(" ", -1);
+        int[] numbers = Stream.of(words).skip(1).mapToInt(Integer::parseInt).toArray();
         figures.clear();
         // A command that weighs the heap subtracts the time for that.
         add("processorNanos", -processorNanos());
         switch (words[0]) {
           case "connect" -> connect();
-          case "warm-up" -> callNewKeys(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+          case "warm-up" -> callNewKeys(numbers[0], numbers[1]);
           case "lead" -> lead();
-          case "burst" -> burst(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
-          case "transact" -> transact(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
-          case "contend" -> contend(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+          case "burst" -> besideElection(() -> callNewKeys(numbers[0], numbers[1]));
+          case "transact" -> transact(numbers[0], numbers[1]);
+          case "contend" -> contend(numbers[0], numbers[1]);
+          case "hot-key" -> besideElection(() -> callHotKey(numbers[0], numbers[1], numbers[2]));
+          case "sets" -> besideElection(() -> callNewSets(numbers[0], numbers[1], numbers[2]));
+          case "transfer-with-keys" -> transfer(numbers[0], numbers[1], locks::transferWithKeys);
+          case "transfer-with-rows" ->
+              transfer(numbers[0], numbers[1], locks::transferWithRowLocks);
           case "weigh" -> weigh();
           default -> throw new IllegalArgumentException(line);
         }
@@ -136,7 +173,13 @@ public final class LockLoad {
   private void weigh() {
     add("processorNanos", processorNanos());
     ManagementFactory.getMemoryMXBean().gc();
-    figures.put("heapBytes", ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+    // The current usage would include what other threads have allocated since the collection.
+    figures.put(
+        "heapBytes",
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(pool -> pool.getType() == MemoryType.HEAP)
+            .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+            .sum());
     add("processorNanos", -processorNanos());
   }
 
@@ -164,10 +207,10 @@ public final class LockLoad {
     return elections.election(ELECTION).leadership().map(Leadership::term);
   }
 
-  private void burst(int callers, int callsOfEach) throws InterruptedException {
+  private void besideElection(Load load) throws InterruptedException {
     Optional<Long> term = term();
     longestGapNanos.reset();
-    callNewKeys(callers, callsOfEach);
+    load.run();
     add("keptElection", term.isPresent() && term.equals(term()) ? 1 : 0);
     add("longestGapNanos", Math.max(longestGapNanos.get(), System.nanoTime() - lastRunNanos.get()));
   }
@@ -185,6 +228,111 @@ public final class LockLoad {
           }
         });
     add("calls", (long) callers * callsOfEach);
+  }
+
+  private void callHotKey(int callers, int rounds, int limitSeconds) throws InterruptedException {
+    AtomicInteger running = new AtomicInteger();
+    crowd(
+        callers,
+        rounds,
+        limitSeconds,
+        task ->
+            locks.callWithHotKey(
+                () -> {
+                  if (running.incrementAndGet() != 1) {
+                    throw new IllegalStateException("two calls of one key overlap");
+                  }
+                  // It gives a second holder the chance to show itself.
+                  Thread.yield();
+                  task.run();
+                  running.decrementAndGet();
+                }));
+  }
+
+  private void callNewSets(int callers, int keys, int limitSeconds) throws InterruptedException {
+    crowd(
+        callers,
+        1,
+        limitSeconds,
+        task -> {
+          long first = nextKey.getAndAdd(keys);
+          locks.callWithKeys(LongStream.range(first, first + keys).boxed().toList(), task);
+        });
+  }
+
+  /**
+   * In each round, virtual threads begin together and make one call each. Those that have not ended
+   * at the limit go on, so the replica is then of no further use.
+   */
+  private void crowd(int callers, int rounds, int limitSeconds, Consumer<Runnable> call)
+      throws InterruptedException {
+    long endNanos = System.nanoTime() + SECONDS.toNanos(limitSeconds);
+    for (int round = 0; round < rounds; round++) {
+      CountDownLatch tenth = new CountDownLatch(Math.ceilDiv(callers, 10));
+      CountDownLatch all = new CountDownLatch(callers);
+      Phaser start = new Phaser(1);
+      for (int caller = 0; caller < callers; caller++) {
+        startOrHalt(
+            Thread.ofVirtual()
+                .unstarted(
+                    () -> {
+                      start.awaitAdvance(0);
+                      add(succeeds(call) ? "calls" : "failed", 1);
+                      tenth.countDown();
+                      all.countDown();
+                    }));
+      }
+      add("elapsedNanos", -System.nanoTime());
+      start.arrive();
+      boolean isInTime = tenth.await(endNanos - System.nanoTime(), NANOSECONDS);
+      if (round == 0) {
+        // Most of the crowd is still in the heap.
+        add("elapsedNanos", System.nanoTime());
+        weigh();
+        add("elapsedNanos", -System.nanoTime());
+      }
+      isInTime = isInTime && all.await(endNanos - System.nanoTime(), NANOSECONDS);
+      add("elapsedNanos", System.nanoTime());
+      if (!isInTime) {
+        add("outOfTime", 1);
+        return;
+      }
+    }
+  }
+
+  /** A call fails if it is refused, or if its task runs without a lease. */
+  private static boolean succeeds(Consumer<Runnable> call) {
+    List<Boolean> runs = new ArrayList<>();
+    try {
+      call.accept(() -> runs.add(LeaderCall.current().mayWork()));
+    } catch (NotLeaderException _) {
+      return false;
+    }
+    if (runs.size() != 1) {
+      throw new IllegalStateException("a call ran its task " + runs.size() + " times");
+    }
+    return runs.getFirst();
+  }
+
+  private void transfer(int threads, int seconds, Transfer transfer) throws InterruptedException {
+    long endNanos = System.nanoTime() + SECONDS.toNanos(seconds);
+    together(
+        threads,
+        () -> {
+          ThreadLocalRandom random = ThreadLocalRandom.current();
+          do {
+            int from = random.nextInt(Ledger.ACCOUNTS);
+            int to = (from + random.nextInt(1, Ledger.ACCOUNTS)) % Ledger.ACCOUNTS;
+            long began = System.nanoTime();
+            try {
+              transfer.commit(from, to);
+            } catch (SQLException failure) {
+              throw new IllegalStateException(failure);
+            }
+            figures.merge("longestCallNanos", System.nanoTime() - began, Math::max);
+            add("calls", 1);
+          } while (endNanos - System.nanoTime() > 0);
+        });
   }
 
   private void transact(int keys, int limitSeconds) {

@@ -11,6 +11,13 @@ final class LockLoadApplications {
   private static final Path SOURCES = Path.of("src");
   private static final Path POMS = Programs.ROOT.resolve("testing/engine-verification/src/test");
 
+  /** Not every mirror has {@code quarkus-jdbc-mariadb} for our version of Quarkus. */
+  private static final String MARIADB_DRIVER =
+      """
+      <quarkus.datasource.db-kind>other</quarkus.datasource.db-kind>
+      <quarkus.datasource.jdbc.driver>org.mariadb.jdbc.Driver</quarkus.datasource.jdbc.driver>
+      """;
+
   private final Path directory;
   private final OutsideBuild build;
 
@@ -33,21 +40,24 @@ final class LockLoadApplications {
         pom,
         "io.election:election-spring-boot-starter:${election.version}",
         "org.springframework.boot:spring-boot-starter-jdbc",
+        "jakarta.transaction:jakarta.transaction-api",
         "org.postgresql:postgresql",
         "org.mariadb.jdbc:mariadb-java-client");
   }
 
   /** Returns that on Quarkus, whose build fixes the database: postgresql or mariadb. */
   Path quarkus(String database) throws IOException {
+    boolean isMariaDb = database.equals("mariadb");
     return once(
         directory.resolve("quarkus-" + database),
         "quarkus-app/quarkus-run.jar",
         "QuarkusLoad",
-        Files.readString(POMS.resolve("fence/quarkus-pom.xml")),
+        Files.readString(POMS.resolve("fence/quarkus-pom.xml"))
+            .replace("</properties>", (isMariaDb ? MARIADB_DRIVER : "") + "</properties>"),
         "io.election:quarkus-election:${election.version}",
         "io.election:engine-jdbc:${election.version}",
         "io.quarkus:quarkus-scheduler",
-        "io.quarkus:quarkus-jdbc-" + database,
+        isMariaDb ? "org.mariadb.jdbc:mariadb-java-client" : "io.quarkus:quarkus-jdbc-postgresql",
         "io.quarkus:quarkus-agroal");
   }
 
@@ -56,6 +66,7 @@ final class LockLoadApplications {
     Path built = project.resolve("target").resolve(jar);
     if (!Files.exists(built)) {
       copy("main/java/io/election/benchmarks/LockLoad.java", project, "io/election/benchmarks");
+      copy("main/java/io/election/benchmarks/Ledger.java", project, "io/election/benchmarks");
       copy("test/load/AnnotatedLocks.java", project, "org/acme");
       copy("test/load/" + main + ".java", project, "org/acme");
       OutsideBuild.writePom(project, pom, artifacts);

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * Measures what locks cost under load, in replicas that are processes. Each load gets a new server
@@ -20,8 +22,10 @@ import java.util.stream.DoubleStream;
  */
 final class LockLoadBenchmark {
 
-  private static final String LOADS = "burst,transaction,busy";
+  private static final String LOADS = "burst,transaction,busy,hot-key,sets,transfers";
   private static final String COSTS = " | JVM for a call, ms | server for a call, ms | heap, MiB";
+  private static final String ELECTION = " | election | longest time between runs of the job, ms";
+  private static final String CROWD = "calls that ran | failed | calls a second" + ELECTION;
   private static final Path LOGS = Path.of("target", "lock-load");
   private static final int CALLS_OF_EACH = 3;
 
@@ -31,6 +35,8 @@ final class LockLoadBenchmark {
   private final int threads;
   private final int share;
   private final List<Integer> keys;
+  private final List<Integer> crowds;
+  private final List<Sets> sets;
   private final int limitSeconds;
   private final List<Integer> replicaCounts;
   private final int seconds;
@@ -38,13 +44,34 @@ final class LockLoadBenchmark {
   private final int rounds;
   private final String beside;
 
+  /** So many callers, each with a set of so many keys. */
+  private record Sets(int callers, int keys) {
+    static Sets parse(String text) {
+      if (!text.matches("[1-9]\\d{0,5}x([1-9]\\d{0,2}|1000)")) {
+        throw new BenchmarkOptions.Unusable(
+            "--sets needs callers and up to 1000 keys, as in 30x1000, not '" + text + "'");
+      }
+      String[] numbers = text.split("x", -1);
+      return new Sets(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
+    }
+  }
+
+  private interface Measurement {
+    void run(Trial trial) throws Exception;
+  }
+
   LockLoadBenchmark(BenchmarkOptions options) {
     loads = options.choices("--loads", LOADS, LOADS);
     callers = options.choices("--callers", LockLoadVersion.CALLERS, LockLoadVersion.CALLERS);
-    servers = options.choices("--servers", LockLoadServer.ALL, LockLoadServer.ALL);
+    servers = options.choices("--servers", LockLoadServer.USUAL, LockLoadServer.ALL);
     threads = options.number("--threads", 2_000);
     share = options.count("--share", 0);
     keys = options.numbers("--keys", "100,1000,10000");
+    crowds = options.numbers("--crowds", "500,10000").stream().sorted().toList();
+    sets =
+        Stream.of(options.text("--sets", "30x1000,20000x2").split(",", -1))
+            .map(Sets::parse)
+            .toList();
     limitSeconds = options.number("--limit", 60);
     replicaCounts = options.numbers("--replicas", "2,4");
     seconds = options.number("--seconds", 6);
@@ -86,8 +113,11 @@ final class LockLoadBenchmark {
 
   private static String columns(String load) {
     return switch (load) {
-      case "burst" ->
-          "calls a second | refused | election | longest time between runs of the job, ms";
+      case "burst" -> "calls a second | refused" + ELECTION;
+      case "hot-key" -> "callers | " + CROWD + " | JVM as a multiple of the first row";
+      case "sets" -> "callers | keys of each | " + CROWD;
+      case "transfers" ->
+          "replicas | locked by | calls a second | as a share of row locks | longest call, ms";
       case "transaction" ->
           "keys | JVM for one of the last keys, ms | as a multiple of the first row";
       default -> "replicas | calls a second | longest wait, ms | smallest share of a replica";
@@ -96,44 +126,128 @@ final class LockLoadBenchmark {
 
   private void measure(String load, String server, String caller, LockLoadVersion version)
       throws Exception {
-    if (load.equals("burst") && share > 0) {
-      try (ProcessorShare group = Programs.processorShare();
-          Trial trial = new Trial(server, caller, version)) {
-        trial.start(1, group::around);
-        group.limit(share);
-        burst(trial);
+    Callable<Trial> trials = () -> new Trial(server, caller, version);
+    switch (load) {
+      case "burst" -> onLeader(trials, this::burst);
+      case "hot-key" -> onLeader(trials, this::callHotKey);
+      case "sets" -> {
+        for (Sets size : sets) {
+          onLeader(trials, trial -> callSets(trial, size));
+        }
       }
-      return;
+      case "transaction" -> onReplicas(trials, List.of(1), this::transact);
+      case "transfers" -> onReplicas(trials, replicaCounts, this::transfer);
+      default -> onReplicas(trials, replicaCounts, this::contend);
     }
-    try (Trial trial = new Trial(server, caller, version)) {
-      if (load.equals("busy")) {
-        for (int count : replicaCounts.stream().sorted().toList()) {
-          trial.start(count, command -> command);
-          contend(trial);
-        }
-      } else {
-        trial.start(1, command -> command);
-        if (load.equals("burst")) {
-          burst(trial);
-        } else {
-          transact(trial);
-        }
+  }
+
+  private static void onReplicas(
+      Callable<Trial> trials, List<Integer> counts, Measurement measurement) throws Exception {
+    try (Trial trial = trials.call()) {
+      for (int count : counts.stream().sorted().toList()) {
+        trial.start(count, command -> command);
+        measurement.run(trial);
       }
     }
   }
 
+  /** Measures one replica that leads an election, runs a job, and has its share of a core. */
+  private void onLeader(Callable<Trial> trials, Measurement measurement) throws Exception {
+    try (ProcessorShare group = share > 0 ? Programs.processorShare() : null;
+        Trial trial = trials.call()) {
+      trial.start(1, command -> group == null ? command : group.around(command));
+      if (group != null) {
+        group.limit(share);
+      }
+      trial.askAll("lead");
+      measurement.run(trial);
+    }
+  }
+
   private void burst(Trial trial) throws Exception {
-    trial.askAll("lead");
     Figures burst = trial.measure("burst " + threads + " " + CALLS_OF_EACH).get(0);
     trial.report(
         Markdown.format(
-            "%,.0f | %,d of %,d | %s | %,.0f",
+            "%,.0f | %,d of %,d | %s",
             (burst.count("calls") - burst.count("refused")) * 1000 / burst.millis("elapsed"),
             burst.count("refused"),
             burst.count("calls"),
-            burst.count("keptElection") == 1 ? "kept" : "lost",
-            burst.millis("longestGap")),
+            electionCells(burst)),
         trial.askAll("weigh"));
+  }
+
+  private static String electionCells(Figures figures) {
+    return Markdown.format(
+        "%s | %,.0f",
+        figures.count("keptElection") == 1 ? "kept" : "lost", figures.millis("longestGap"));
+  }
+
+  private void callHotKey(Trial trial) throws Exception {
+    warmUp(trial, "hot-key " + Callers.THREADS + " " + Math.ceilDiv(warmUpCalls, Callers.THREADS));
+    List<Double> costs = new ArrayList<>();
+    for (int size : crowds) {
+      // Each size makes about as many calls as the largest.
+      int repeats = crowds.getLast() / size;
+      List<Figures> answers = trial.measure("hot-key " + size + " " + repeats + " " + limitSeconds);
+      Figures crowd = answers.getFirst();
+      costs.add(crowd.millis("processor") / crowd.count("calls"));
+      trial.report(
+          Markdown.format(
+              "%,d | %s | %.1f", size, crowdCells(crowd), costs.getLast() / costs.getFirst()),
+          answers);
+      if (crowd.count("outOfTime") > 0) {
+        return;
+      }
+    }
+  }
+
+  private void callSets(Trial trial, Sets size) throws Exception {
+    warmUp(trial, "sets " + Callers.THREADS + " " + Callers.THREADS);
+    List<Figures> answers =
+        trial.measure("sets " + size.callers() + " " + size.keys() + " " + limitSeconds);
+    trial.report(
+        Markdown.format(
+            "%,d | %,d | %s", size.callers(), size.keys(), crowdCells(answers.getFirst())),
+        answers);
+  }
+
+  private void warmUp(Trial trial, String crowd) throws InterruptedException {
+    Callers.require(
+        trial.askAll(crowd + " " + limitSeconds).getFirst().count("outOfTime") == 0,
+        "the warm-up is out of time; raise --limit");
+  }
+
+  private static String crowdCells(Figures crowd) {
+    return Markdown.format(
+        "%,d%s | %,d | %,.1f | %s",
+        crowd.count("calls"),
+        crowd.count("outOfTime") > 0 ? ", then out of time" : "",
+        crowd.count("failed"),
+        crowd.count("calls") * 1000 / crowd.millis("elapsed"),
+        electionCells(crowd));
+  }
+
+  private void transfer(Trial trial) throws Exception {
+    int count = trial.replicas.size();
+    String url = trial.server.databaseUrl();
+    List<Double> rates = new ArrayList<>();
+    for (String lock : List.of("rows", "keys")) {
+      String command = "transfer-with-" + lock + " " + Callers.THREADS / count + " ";
+      Ledger.reset(url);
+      long warmUps = calls(trial.askAll(command + Math.ceilDiv(seconds, 3)));
+      List<Figures> answers = trial.measure(command + seconds);
+      Ledger.audit(url, warmUps + calls(answers));
+      rates.add(rate(answers));
+      trial.report(
+          Markdown.format(
+              "%d | %s | %,.0f | %.2f | %,.0f",
+              count,
+              lock,
+              rates.getLast(),
+              rates.getLast() / rates.getFirst(),
+              all(answers, each -> each.millis("longestCall")).max().orElseThrow()),
+          trial.askAll("weigh"));
+    }
   }
 
   private void transact(Trial trial) throws Exception {
@@ -159,15 +273,23 @@ final class LockLoadBenchmark {
     String command = "contend " + Callers.THREADS / count + " ";
     trial.askAll(command + 1);
     List<Figures> answers = trial.measure(command + seconds);
-    double calls = all(answers, each -> (double) each.count("calls")).sum();
+    double calls = (double) calls(answers);
     trial.report(
         Markdown.format(
             "%d | %.0f | %,.0f | %.2f",
             count,
-            calls * 1000 / all(answers, each -> each.millis("elapsed")).max().orElseThrow(),
+            rate(answers),
             all(answers, each -> each.millis("longestWait")).max().orElseThrow(),
             all(answers, each -> each.count("calls") / calls).min().orElseThrow()),
         trial.askAll("weigh"));
+  }
+
+  private static long calls(List<Figures> answers) {
+    return answers.stream().mapToLong(each -> each.count("calls")).sum();
+  }
+
+  private static double rate(List<Figures> answers) {
+    return calls(answers) * 1000 / all(answers, each -> each.millis("elapsed")).max().orElseThrow();
   }
 
   private static DoubleStream all(List<Figures> answers, ToDoubleFunction<Figures> figure) {
@@ -217,7 +339,7 @@ final class LockLoadBenchmark {
     List<Figures> measure(String command) throws IOException, InterruptedException {
       double before = server.processorMillis();
       List<Figures> answers = askAll(command);
-      double calls = all(answers, each -> (double) each.count("calls")).sum();
+      long calls = calls(answers);
       costs =
           Markdown.format(
               "%.2f | %.2f",

@@ -5,6 +5,7 @@ import io.election.fixtures.servers.MySql;
 import io.election.fixtures.servers.PostgreSql;
 import io.election.fixtures.servers.ProcessCluster;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,22 +18,43 @@ import java.util.stream.Collectors;
 record LockLoadServer(String address, String databaseUrl, List<Long> pids, Runnable stop)
     implements AutoCloseable {
 
-  static final String ALL = "postgresql,mariadb,raft";
+  static final String USUAL = "postgresql,mariadb,raft";
+  static final String ALL = USUAL + ",distant";
 
   static LockLoadServer start(String kind) throws IOException {
     return switch (kind) {
       case "postgresql" -> postgreSql();
+      case "distant" -> distant();
       case "mariadb" -> mariaDb();
       default -> raft();
     };
   }
 
   private static LockLoadServer postgreSql() throws IOException {
-    PostgreSql server =
-        PostgreSql.start(PostgreSql.programs().orElseThrow(() -> missing("PostgreSQL")));
+    PostgreSql server = startPostgreSql();
     server.restartWithSyncs();
     String url = server.url("postgres");
     return new LockLoadServer(url, url, List.of(server.pid()), server::close);
+  }
+
+  private static LockLoadServer distant() throws IOException {
+    PostgreSql server = startPostgreSql();
+    DistantDatabase proxy = new DistantDatabase(server);
+    return new LockLoadServer(
+        proxy.url(),
+        proxy.url(),
+        List.of(server.pid()),
+        () -> {
+          try (server) {
+            proxy.close();
+          } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+          }
+        });
+  }
+
+  private static PostgreSql startPostgreSql() throws IOException {
+    return PostgreSql.start(PostgreSql.programs().orElseThrow(() -> missing("PostgreSQL")));
   }
 
   private static LockLoadServer mariaDb() throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The replicas of {@link LockLoadBenchmark} with the Election of one built checkout. */
@@ -34,9 +35,16 @@ final class LockLoadVersion {
   }
 
   List<String> command(String caller, LockLoadServer server) throws IOException {
-    List<String> command = LocalHost.java("-Xmx512m");
+    // By default a full collection may leave dead objects, which would count as heap.
+    List<String> command = LocalHost.java("-Xmx512m", "-XX:MarkSweepDeadRatio=0");
     if (caller.equals("plain")) {
-      command.addAll(List.of("-cp", classPath(), PlainLocks.class.getName(), server.address()));
+      command.addAll(
+          List.of(
+              "-cp",
+              classPath(),
+              PlainLocks.class.getName(),
+              server.address(),
+              server.databaseUrl()));
       return command;
     }
     String url = server.databaseUrl();
@@ -59,21 +67,28 @@ final class LockLoadVersion {
     return command;
   }
 
-  /** Another checkout gets our libraries and test programs, in front of its own. */
+  /**
+   * Each checkout gets our libraries and test programs, and adds only its product. Each jar on the
+   * class path can take heap, so a second set of libraries would count against the other version.
+   */
   private String classPath() throws IOException {
     String own = System.getProperty("java.class.path");
-    if (checkout.equals(Programs.ROOT)) {
-      return own;
-    }
-    List<String> entries = new ArrayList<>();
-    Stream.of(own.split(File.pathSeparator))
-        .map(entry -> Path.of(entry).toAbsolutePath().normalize())
-        .filter(
-            entry ->
-                !entry.startsWith(Programs.ROOT)
-                    || entry.startsWith(Programs.ROOT.resolve("testing")))
-        .forEach(entry -> entries.add(entry.toString()));
-    entries.add(Files.readString(checkout.resolve(CLASS_PATH)).strip());
-    return String.join(File.pathSeparator, entries);
+    String its =
+        checkout.equals(Programs.ROOT) ? own : Files.readString(checkout.resolve(CLASS_PATH));
+    Path root = checkout.toRealPath();
+    return Stream.concat(
+            entries(own).filter(entry -> !isProduct(entry, Programs.ROOT)),
+            entries(its).filter(entry -> isProduct(entry, root)))
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static Stream<Path> entries(String classPath) {
+    return Stream.of(classPath.strip().split(File.pathSeparator))
+        .map(entry -> Path.of(entry).toAbsolutePath().normalize());
+  }
+
+  private static boolean isProduct(Path entry, Path checkout) {
+    return entry.startsWith(checkout) && !entry.startsWith(checkout.resolve("testing"));
   }
 }

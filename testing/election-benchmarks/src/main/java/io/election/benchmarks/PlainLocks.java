@@ -3,27 +3,38 @@ package io.election.benchmarks;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.election.api.Elections;
+import io.election.api.ExclusiveTask;
+import io.election.api.Fence;
+import io.election.api.LeaderCall;
 import io.election.api.LockNames;
 import io.election.client.ElectionClient;
 import io.election.engines.CandidateProcess;
 import io.election.jdbc.JdbcElections;
+import io.election.jdbc.JdbcFences;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
 
 /** A replica of {@link LockLoadBenchmark} that takes its locks through {@link Elections}. */
-record PlainLocks(Elections elections) implements LockLoad.Locks {
+record PlainLocks(Elections elections, DataSource pool, JdbcFences fences)
+    implements LockLoad.Locks {
 
-  /** Takes the JDBC URL of a database, or the addresses of nodes. */
+  /**
+   * Takes the JDBC URL or the nodes' addresses for the locks, and the JDBC URL for the accounts.
+   */
   public static void main(String... arguments) throws SQLException {
+    DataSource pool = CandidateProcess.pool(arguments[1]);
     Elections elections =
         arguments[0].startsWith("jdbc:")
-            ? JdbcElections.on(CandidateProcess.pool(arguments[0])).open()
+            ? JdbcElections.on(pool).open()
             : ElectionClient.connect(arguments[0]).open();
-    new LockLoad(elections, new PlainLocks(elections)).start();
+    new LockLoad(elections, new PlainLocks(elections, pool, JdbcFences.on(pool))).start();
   }
 
   @Override
@@ -48,6 +59,48 @@ record PlainLocks(Elections elections) implements LockLoad.Locks {
         };
     Callers.require(
         elections.runExclusively(LockNames.of("account", first), rest), "a new key was refused");
+  }
+
+  @Override
+  public void callWithHotKey(Runnable task) {
+    elections.callExclusively(LockNames.of("account", 0), Duration.ofMinutes(10), withResult(task));
+  }
+
+  @Override
+  public void callWithKeys(List<Long> keys, Runnable task) {
+    elections.callExclusively(LockNames.each("account", keys), withResult(task));
+  }
+
+  @Override
+  public void transferWithKeys(long from, long to) throws SQLException {
+    elections.callExclusively(
+        LockNames.each("account", List.of(from, to)),
+        Duration.ofMinutes(2),
+        () -> {
+          Fence fence = fences.raise(LeaderCall.current());
+          try (Connection connection = pool.getConnection()) {
+            connection.setAutoCommit(false);
+            Ledger.transfer(connection, from, to, false);
+            fence.commit(connection);
+          }
+          return true;
+        });
+  }
+
+  @Override
+  public void transferWithRowLocks(long from, long to) throws SQLException {
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(false);
+      Ledger.transfer(connection, from, to, true);
+      connection.commit();
+    }
+  }
+
+  private static ExclusiveTask<Boolean, RuntimeException> withResult(Runnable task) {
+    return () -> {
+      task.run();
+      return true;
+    };
   }
 
   @Override
