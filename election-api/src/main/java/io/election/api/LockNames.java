@@ -63,8 +63,7 @@ public final class LockNames {
         lock,
         keys.stream()
             .<@Nullable Object[]>map(
-                key -> key instanceof List<?> parts ? parts.toArray() : new Object[] {key})
-            .iterator());
+                key -> key instanceof List<?> parts ? parts.toArray() : new Object[] {key}));
   }
 
   /**

@@ -1,10 +1,10 @@
 package io.election.api.internal.keys;
 
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,18 +33,19 @@ public final class KeySets {
    * @param keys the parts of each key
    * @throws IllegalArgumentException if a key is unusable, or there are too many
    */
-  public static String of(String lock, Iterator<@Nullable Object[]> keys) {
+  public static String of(String lock, Stream<@Nullable Object[]> keys) {
     KeyEncoding.prefixOf(lock);
     Set<String> names = new TreeSet<>(ORDER);
-    while (keys.hasNext()) {
-      names.add(KeyEncoding.of(lock, keys.next()));
-      if (names.size() > MOST) {
-        throw new IllegalArgumentException(
-            "one call cannot take more than 1,000 keys of the lock "
-                + lock
-                + "; divide the work into several calls");
-      }
-    }
+    // The iterator of a flattened stream would first read all elements into a buffer.
+    keys.forEachOrdered(
+        parts -> {
+          if (names.add(KeyEncoding.of(lock, parts)) && names.size() > MOST) {
+            throw new IllegalArgumentException(
+                "one call cannot take more than 1,000 keys of the lock "
+                    + lock
+                    + "; divide the work into several calls");
+          }
+        });
     return MARK + lock + SEPARATOR + String.join(SEPARATOR, names);
   }
 

@@ -169,7 +169,7 @@ public record MethodKey(List<Source> sources, boolean isEach) {
   String nameOf(String lock, @Nullable Object[] arguments) {
     Source first = sources.get(0);
     return isEach
-        ? KeySets.of(lock, sources.stream().flatMap(source -> source.keys(arguments)).iterator())
+        ? KeySets.of(lock, sources.stream().flatMap(source -> source.keys(arguments)))
         : KeyEncoding.of(lock, first.partsOf(arguments[first.index()]));
   }
 }
