@@ -18,7 +18,10 @@ public sealed class NotLeaderException extends RuntimeException permits LockBusy
      * Elections#callExclusively}, that includes a lasting leader on another replica.
      */
     BUSY,
-    /** The server has not decided about the lock in time, or no replica is known to lead. */
+    /**
+     * The server has not decided about the lock in time, no replica is known to lead, or the
+     * database of a {@link Fenced} method cannot be reached before its body.
+     */
     OUTAGE,
     /**
      * Another replica leads, or this one stays out: it has not started, is unhealthy, or never

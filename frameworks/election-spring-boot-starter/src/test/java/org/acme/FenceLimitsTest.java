@@ -4,10 +4,15 @@ import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.jdbc.JdbcFences;
 import io.election.test.FakeElection;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.acme.SpringFenceTest.Database;
 import org.acme.SpringFenceTest.Ledger;
@@ -22,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -107,6 +113,54 @@ class FenceLimitsTest {
     assertThat(jdbc.queryForList("select id from entry")).hasSize(1);
     assertThatThrownBy(() -> ledger.fenced(() -> jdbc.update("delete from election_fence")))
         .isInstanceOf(ConcurrencyFailureException.class);
+  }
+
+  static class Crashing {
+    final AtomicBoolean isDown = new AtomicBoolean();
+
+    @Bean
+    DataSource database() {
+      return new DelegatingDataSource(new Database().database()) {
+        @Override
+        public Connection getConnection() throws SQLException {
+          if (isDown.get()) {
+            throw new SQLException("the database system is in recovery mode", "57P03");
+          }
+          return super.getConnection();
+        }
+      };
+    }
+  }
+
+  @Test
+  void crashBetweenTheGrantAndTheFenceIsAnOutage() {
+    var context = lead(Crashing.class);
+    Ledger ledger = context.getBean(Ledger.class);
+    AtomicBoolean isDown = context.getBean(Crashing.class).isDown;
+    AtomicBoolean hasRun = new AtomicBoolean();
+
+    isDown.set(true);
+    assertThatThrownBy(() -> ledger.fenced(() -> hasRun.set(true)))
+        .hasMessageContaining("recovery mode")
+        .isInstanceOfSatisfying(
+            NotLeaderException.class,
+            refusal -> assertThat(refusal.reason()).isEqualTo(Reason.OUTAGE));
+    assertThat(hasRun).isFalse();
+
+    isDown.set(false);
+    ledger.fenced(() -> hasRun.set(true));
+    assertThat(hasRun).isTrue();
+  }
+
+  @Test
+  void tableThatCannotTakeTheFenceIsNoOutage() {
+    var context = lead(Database.class);
+    new JdbcTemplate(context.getBean(DataSource.class))
+        .execute("alter table election_fence add constraint never check (token < 0)");
+
+    assertThatThrownBy(() -> context.getBean(Ledger.class).fenced(() -> {}))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("cannot be raised");
   }
 
   private ConfigurableApplicationContext lead(Class<?> database) {

@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -197,8 +198,10 @@ final class FenceTable implements FenceStore {
   }
 
   private static SQLException notRaised(String name, LeaseException failure) {
-    return new SQLException(
-        "the fence of " + name + " cannot be raised: " + failure.getMessage(), failure);
+    String message = "the fence of " + name + " cannot be raised: " + failure.getMessage();
+    return SqlFailures.isOutage(failure)
+        ? new SQLTransientConnectionException(message, failure)
+        : new SQLException(message, failure);
   }
 
   private static String fitted(String name) {

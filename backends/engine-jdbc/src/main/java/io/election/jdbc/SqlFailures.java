@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlFailures {
 
   private static final String NO_ANSWER = "the database does not answer: ";
+  private static final String NO_CONNECTION = "the data source gave no connection";
   private static final String EXHAUSTED = "; if the pool is exhausted, enlarge it";
   private static final String BROKEN =
       "; if this lasts while the database runs, turn on the pool's validation of connections";
@@ -253,6 +254,13 @@ final class SqlFailures {
     return String.valueOf(failure.getMessage()).startsWith(NO_ANSWER + "a statement was cancelled");
   }
 
+  /** Whether the database cannot be reached at present. A wrong password is no outage. */
+  static boolean isOutage(LeaseException failure) {
+    String message = String.valueOf(failure.getMessage());
+    return (message.startsWith(NO_ANSWER) || message.startsWith(NO_CONNECTION))
+        && causes(failure).noneMatch(cause -> has(cause, "28"));
+  }
+
   static LeaseException overdueTurn(Duration limit) {
     return new LeaseException(
         NO_ANSWER
@@ -273,7 +281,8 @@ final class SqlFailures {
       return new LeaseException(NO_ANSWER + words(innermost(refusal)), refusal);
     }
     return new LeaseException(
-        "the data source gave no connection within "
+        NO_CONNECTION
+            + " within "
             + limit.toMillis()
             + " ms"
             + (refusal == null ? EXHAUSTED : ": " + words(innermost(refusal))),
@@ -293,8 +302,7 @@ final class SqlFailures {
           NO_ANSWER + words(refusal) + (wasLentClosed ? BROKEN : ""), failure);
     }
     String remedy = refusal.getSQLState() == null ? EXHAUSTED : "";
-    return new LeaseException(
-        "the data source gave no connection: " + words(refusal) + remedy, failure);
+    return new LeaseException(NO_CONNECTION + ": " + words(refusal) + remedy, failure);
   }
 
   /** A failure without any state is ours, or only says that the pool is exhausted. */

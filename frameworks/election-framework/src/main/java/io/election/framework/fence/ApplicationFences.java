@@ -2,6 +2,8 @@ package io.election.framework.fence;
 
 import io.election.api.Fence;
 import io.election.api.Fenced;
+import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.FenceRollbacks;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.TestKit;
@@ -19,6 +21,7 @@ import io.election.tasks.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -172,6 +175,11 @@ public final class ApplicationFences {
   private Fence raise(FenceStore store, String election, GuardedCall call) {
     try {
       return rollbacks.watch(holders.raise(store, election, call));
+    } catch (SQLTransientConnectionException outage) {
+      NotLeaderException refusal =
+          new NotLeaderException(String.valueOf(outage.getMessage()), null, Reason.OUTAGE);
+      refusal.initCause(outage);
+      throw refusal;
     } catch (SQLException failure) {
       throw new IllegalStateException(failure.getMessage(), failure);
     }
