@@ -43,7 +43,7 @@ public final class AsyncCall {
    * asynchronous call, that has no limit: the hold may have ended before it got its thread.
    */
   public static @Nullable Duration waitOf(String description, @Nullable Duration stated) {
-    return CallScope.all(Object.class).stream().findFirst().orElse(null) instanceof AsyncCall call
+    return CallScope.first(Object.class, _ -> true).orElse(null) instanceof AsyncCall call
             && call.description.equals(description)
         ? ChronoUnit.FOREVER.getDuration()
         : stated;

@@ -120,7 +120,7 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
     return call.lease instanceof ClaimedRun
         || call.isInner()
         || (call.lease instanceof CallLease.None none && none.hasCaller())
-        || CallNesting.ofThisThread().stream().anyMatch(CallDenial::needsInnerCalls);
+        || CallNesting.findInThisThread(CallDenial::needsInnerCalls).isPresent();
   }
 
   /** Work on demand runs on any replica, so that need not lead the election of an inner call. */

@@ -5,9 +5,11 @@ import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.thread.CallScope;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ public final class CallNesting {
    */
   public static final Duration WAIT_IN_JOB = Duration.ofMinutes(5);
 
+  /** Up to this many calls, a walk costs less than a {@link CallIndex}. */
+  private static final int LONGEST_WALK = 8;
+
   private CallNesting() {}
 
   /** Returns whether the calling thread is in a job's run. */
@@ -33,9 +38,25 @@ public final class CallNesting {
   /** Returns the calls that the calling thread has entered, the innermost first. */
   public static List<GuardedCall> ofThisThread() {
     return CallScope.all(GuardedCall.class).stream()
-        .filter(call -> Thread.currentThread().equals(call.stop.thread()))
+        .filter(CallNesting::isOfThisThread)
         .distinct()
         .toList();
+  }
+
+  /** Returns the innermost of these calls that matches. */
+  public static Optional<GuardedCall> findInThisThread(Predicate<GuardedCall> matches) {
+    return CallScope.first(GuardedCall.class, call -> matches.test(call) && isOfThisThread(call));
+  }
+
+  private static boolean isOfThisThread(GuardedCall call) {
+    return Thread.currentThread().equals(call.stop.thread());
+  }
+
+  /** Returns whether the calling thread has entered a call of this hold of an election. */
+  static boolean hasEntered(NameHold hold, Election election) {
+    GuardedCall around = around(election);
+    return (around != null && hold.equals(around.hold()) && isOfThisThread(around))
+        || findInThisThread(call -> hold.equals(call.hold())).isPresent();
   }
 
   /** Returns the call of this name on demand that the calling thread is in, if there is one. */
@@ -96,16 +117,28 @@ public final class CallNesting {
 
   /** Returns the innermost call of an election that the calling thread is in. */
   private static @Nullable GuardedCall around(Election election) {
-    for (GuardedCall call = innermost(); call != null; call = withoutPast(call.outer)) {
-      // An annotation and runExclusively reach one lock through different objects.
-      NameLock lock = NameLock.of(election);
-      Election other = call.election;
-      if (election.equals(other)
-          || (lock != null && other != null && lock.equals(NameLock.of(other)))) {
-        return call;
-      }
+    GuardedCall innermost = innermost();
+    if (innermost == null) {
+      return null;
     }
-    return null;
+    // An annotation and runExclusively reach one lock through different objects.
+    List<Object> keys = CallIndex.keysOf(election);
+    return nearest(
+        innermost,
+        keys,
+        call ->
+            call.election != null && !Collections.disjoint(keys, CallIndex.keysOf(call.election)));
+  }
+
+  /** Returns the innermost call that matches. Only a call with one of the keys does. */
+  private static @Nullable GuardedCall nearest(
+      @Nullable GuardedCall innermost, List<Object> keys, Predicate<GuardedCall> matches) {
+    GuardedCall call = innermost;
+    for (int steps = 0; call != null && (!matches.test(call) || isPast(call)); steps++) {
+      GuardedCall outer = call.outer;
+      call = outer == null || steps < LONGEST_WALK ? outer : CallIndex.of(outer).nearest(keys);
+    }
+    return call;
   }
 
   /** Returns the innermost call in the calling thread's scope. */
@@ -115,11 +148,7 @@ public final class CallNesting {
 
   /** Returns the innermost call around the calling thread that is a job's run or a part of it. */
   static @Nullable GuardedCall job() {
-    GuardedCall call = innermost();
-    while (call != null && call.due().isEmpty()) {
-      call = withoutPast(call.outer);
-    }
-    return call;
+    return nearest(innermost(), List.of(CallIndex.JOB), call -> call.due().isPresent());
   }
 
   /** Returns whether the calling thread is in any call, also a fake one. */
@@ -131,7 +160,7 @@ public final class CallNesting {
 
   /** {@link LeaderCall#find} also returns a call that is only shown. */
   private static Optional<LeaderCall> entered() {
-    return CallScope.all(LeaderCall.class).stream().findFirst();
+    return CallScope.first(LeaderCall.class, _ -> true);
   }
 
   /** O7: code that goes on after a hold has ended, as a continuation does, is no part of it. */

@@ -3,6 +3,7 @@ package io.election.tasks;
 import io.election.api.Election;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.CallScope;
 import io.election.api.thread.DaemonThreads;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class CallStop {
   private @Nullable Runnable cancellation;
   private boolean clearsInterrupt;
 
-  /** The number of calls that its thread was in before. */
+  /** The number of scopes that its thread was in before. */
   private volatile int depth;
 
   private volatile boolean isStopped;
@@ -217,9 +218,9 @@ public final class CallStop {
   }
 
   /** Lets a stop interrupt the calling thread, until the result is closed. */
-  synchronized Registration enter(int callsAround) {
+  synchronized Registration enter() {
     thread = Thread.currentThread();
-    depth = callsAround;
+    depth = CallScope.depth();
     AT_WORK.add(this);
     return this::leave;
   }

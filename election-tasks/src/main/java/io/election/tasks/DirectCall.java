@@ -148,7 +148,7 @@ public final class DirectCall implements LockRequest {
     NameHold hold = inner.hold();
     if (hold != null
         && inner.leads()
-        && CallNesting.ofThisThread().stream().noneMatch(call -> hold.equals(call.hold()))) {
+        && !CallNesting.hasEntered(hold, Objects.requireNonNull(inner.election))) {
       lock.container
           .transactionEnd()
           .ifPresent(

@@ -63,6 +63,9 @@ public final class GuardedCall extends DrainHold
   /** The nearest call around it that it is no part of. */
   volatile @Nullable GuardedCall outer;
 
+  /** Null until a call deep inside it needs that. */
+  volatile @Nullable CallIndex index;
+
   volatile boolean forbidsInnerSkips;
 
   /** The step after the grant of a lock, which the first part of the call takes. */
@@ -303,16 +306,15 @@ public final class GuardedCall extends DrainHold
 
   /** Runs the part of the call that belongs to the calling thread. The call goes on afterwards. */
   public <T extends @Nullable Object, X extends Exception> T proceed(Work<T, X> part) throws X {
-    List<GuardedCall> entered = CallNesting.ofThisThread();
     if (!isInner() && outer == null) {
       // A run begins on the driver's thread, and runOnce may stand inside another call.
-      outer = entered.stream().filter(call -> !call.equals(this)).findFirst().orElse(null);
+      outer = CallNesting.findInThisThread(call -> !call.equals(this)).orElse(null);
     }
     adoptFake();
     Supplier<Registration> step = beforeBody.getAndSet(null);
     try (Registration marked = identity().map(RunIdentity::enter).orElse(() -> {});
         Registration inKeys = lease instanceof HeldKeys several ? several.enter() : () -> {};
-        Registration stoppable = stop.enter(entered.size() + keys().size());
+        Registration stoppable = stop.enter();
         CallScope scope = CallScope.enter(this);
         Registration afterBody = step == null ? () -> {} : step.get()) {
       return part.call();
@@ -321,7 +323,7 @@ public final class GuardedCall extends DrainHold
 
   /** Runs work that a stop can interrupt, but that is not inside this call. The call then ends. */
   public <T extends @Nullable Object> T endOnReturn(Callable<T> work) throws Exception {
-    try (Registration stoppable = stop.enter(CallNesting.ofThisThread().size())) {
+    try (Registration stoppable = stop.enter()) {
       return work.call();
     } finally {
       end();

@@ -68,10 +68,9 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
   /** Puts the calling thread into the call of each key, until the result is closed. */
   Registration enter() {
     keys.forEach(GuardedCall::adoptFake);
-    int depth = CallNesting.ofThisThread().size();
     Deque<Registration> entered = new ArrayDeque<>();
     for (GuardedCall key : keys) {
-      entered.push(key.stop.enter(depth++));
+      entered.push(key.stop.enter());
       entered.push(CallScope.enter(key)::close);
     }
     return () -> entered.forEach(Registration::close);

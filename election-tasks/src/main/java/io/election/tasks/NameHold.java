@@ -9,7 +9,6 @@ import io.election.tasks.schedule.RunLock.Need;
 import io.election.tasks.schedule.RunLock.Place;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -71,7 +70,7 @@ final class NameHold {
   private final List<CallRequest> answered = new ArrayList<>();
 
   /** The present call and its inner calls, as far as they have not ended. */
-  private final Set<GuardedCall> calls = new HashSet<>();
+  private final Set<GuardedCall> calls = new LinkedHashSet<>();
 
   /** When its first caller got the name; null before that, and after the meter was told. */
   private final AtomicReference<@Nullable Long> heldNanos = new AtomicReference<>();

@@ -62,7 +62,8 @@ class BodyInterceptor {
     if (passed == null || call == null) {
       return context.proceed();
     }
-    boolean isInCall = CallScope.all(LeaderCall.class).contains(call);
+    boolean isInCall =
+        CallScope.first(LeaderCall.class, entered -> entered.equals(call)).isPresent();
     if (!isInCall && call instanceof GuardedCall guarded && guarded.holdsName()) {
       return underLock(context, passed.guard.method(context), guarded);
     }

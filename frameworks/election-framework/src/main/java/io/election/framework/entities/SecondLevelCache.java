@@ -50,7 +50,7 @@ final class SecondLevelCache {
       modes.putIfAbsent(session, mode);
     }
     // A job's run, or a body on another thread, has no caller whose session needs its mode back.
-    if (modes != null || CallNesting.ofThisThread().stream().anyMatch(GuardedCall::holdsName)) {
+    if (modes != null || CallNesting.findInThisThread(GuardedCall::holdsName).isPresent()) {
       session.setCacheMode(withoutReads(mode));
     }
   }
