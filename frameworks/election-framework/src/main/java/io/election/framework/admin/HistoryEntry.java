@@ -21,12 +21,24 @@ record HistoryEntry(JobHistoryEvent event, @Nullable JobHistoryEvent laterEnd) {
 
   /** Keeps the order of the events. */
   static List<HistoryEntry> of(List<JobHistoryEvent> events) {
-    List<HistoryEntry> entries = new ArrayList<>();
+    List<JobHistoryEvent> abandoned =
+        events.stream().filter(event -> event.kind() == Kind.ABANDONED).toList();
+    List<HistoryEntry> entries = new ArrayList<>(events.size());
+    // Few histories have an abandoned run, and an overview has thousands.
+    List<JobHistoryEvent> laterEnds =
+        abandoned.isEmpty()
+            ? List.of()
+            : events.stream()
+                .filter(end -> abandoned.stream().anyMatch(run -> ends(end, run)))
+                .toList();
     for (JobHistoryEvent event : events) {
-      if (events.stream().noneMatch(other -> ends(event, other))) {
+      if (laterEnds.isEmpty()) {
+        entries.add(new HistoryEntry(event, null));
+      } else if (!laterEnds.contains(event)) {
         entries.add(
             new HistoryEntry(
-                event, events.stream().filter(end -> ends(end, event)).findFirst().orElse(null)));
+                event,
+                laterEnds.stream().filter(end -> ends(end, event)).findFirst().orElse(null)));
       }
     }
     return entries;

@@ -117,10 +117,12 @@ final class JobSummaries {
     boolean isForgotten = isUnused && isForgotten(Objects.requireNonNull(record), history);
     boolean counts = !isForgotten && (record == null || !FormerRecords.isReplaced(record));
     Optional<JobHistoryEvent> miss = latest(history, Kind.MISSED);
-    Optional<Kind> laterEnd = laterEnd(record, history);
+    Optional<HistoryEntry> latestRun = latestRun(history);
+    boolean hasFailed = hasFailed(record, latestRun);
+    Optional<Kind> laterEnd = laterEnd(record, latestRun);
     return JsonValue.object(
         "failed",
-        counts && hasFailed(record, history) && !laterEnd.equals(Optional.of(Kind.SUCCEEDED)),
+        counts && hasFailed && !laterEnd.equals(Optional.of(Kind.SUCCEEDED)),
         "finishedLater",
         laterEnd.map(Kind::name).orElse(null),
         "missed",
@@ -128,11 +130,11 @@ final class JobSummaries {
         "lastFailure",
         text(latest(history, Kind.FAILED, Kind.ABANDONED).map(JobHistoryEvent::time)),
         "failureDetail",
-        failureDetail(record, history),
+        hasFailed ? failureDetail(record, latestRun) : null,
         "lastMiss",
         text(miss.map(JobHistoryEvent::due)),
         "nextRetry",
-        text(nextRetry(job, history)),
+        hasFailed ? text(nextRetry(job)) : null,
         "recent",
         chart(history),
         "declared",
@@ -166,9 +168,9 @@ final class JobSummaries {
   /**
    * A pause holds a retry, and an earlier firing replaces it. The job may lag behind its record.
    */
-  private Optional<Instant> nextRetry(Overview.Job job, JobHistory history) {
+  private Optional<Instant> nextRetry(Overview.Job job) {
     JobRecord record = job.record();
-    if (record == null || record.paused() || record.run() != null || !hasFailed(record, history)) {
+    if (record == null || record.paused() || record.run() != null) {
       return Optional.empty();
     }
     Instant next = Objects.requireNonNullElse(record.nextDue(), Instant.MAX);
@@ -178,20 +180,22 @@ final class JobSummaries {
   }
 
   /** Only the history has the failing line. Its event may come later than the record, or never. */
-  private static @Nullable String failureDetail(@Nullable JobRecord record, JobHistory history) {
+  private static @Nullable String failureDetail(
+      @Nullable JobRecord record, Optional<HistoryEntry> latestRun) {
     JobRecord.Claim ended = record == null || record.run() != null ? null : record.claim();
-    return latestRun(history)
+    return latestRun
         .map(HistoryEntry::end)
-        .filter(run -> run.kind() == Kind.FAILED && hasFailed(record, history))
+        .filter(run -> run.kind() == Kind.FAILED)
         .filter(run -> ended == null || !run.time().isBefore(ended.started()))
         .map(JobHistoryEvent::detail)
         .orElse(null);
   }
 
   /** Returns how the record's latest run has ended after it was abandoned. */
-  private static Optional<Kind> laterEnd(@Nullable JobRecord record, JobHistory history) {
+  private static Optional<Kind> laterEnd(
+      @Nullable JobRecord record, Optional<HistoryEntry> latestRun) {
     JobRecord.Claim claim = record == null || record.run() != null ? null : record.claim();
-    return latestRun(history)
+    return latestRun
         .filter(run -> claim != null && run.isOf(claim))
         .map(HistoryEntry::laterEnd)
         .map(JobHistoryEvent::kind);
@@ -204,9 +208,9 @@ final class JobSummaries {
   }
 
   /** The record decides, since the history may lack the latest events. */
-  private static boolean hasFailed(@Nullable JobRecord record, JobHistory history) {
+  private static boolean hasFailed(@Nullable JobRecord record, Optional<HistoryEntry> latestRun) {
     if (record == null) {
-      return latestRun(history).filter(run -> run.event().kind().isTrouble()).isPresent();
+      return latestRun.filter(run -> run.event().kind().isTrouble()).isPresent();
     }
     JobRecord.Result result = record.result();
     return result != null && result.outcome() != JobRecord.Outcome.SUCCEEDED;
