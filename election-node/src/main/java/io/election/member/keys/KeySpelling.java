@@ -26,6 +26,12 @@ public final class KeySpelling {
 
   private static final List<String> KEYS = List.copyOf(KeyTable.DEFAULTS.keySet());
 
+  private record Spelling(String key, String letters) {}
+
+  /** A file may have thousands of foreign keys, and each is compared with all of these. */
+  private static final List<Spelling> SPELLINGS =
+      KEYS.stream().map(key -> new Spelling(key, letters(key))).toList();
+
   private KeySpelling() {}
 
   /**
@@ -164,17 +170,21 @@ public final class KeySpelling {
   /** The key that a name is a misspelling of. Case and separators do not count. */
   public static Optional<String> nearest(String name) {
     String letters = letters(name);
-    return KEYS.stream()
-        .filter(key -> edits(letters(key), letters) <= MOST_EDITS)
-        .min(Comparator.comparingInt(key -> edits(letters(key), letters)));
+    return SPELLINGS.stream()
+        .filter(known -> edits(known.letters(), letters) <= MOST_EDITS)
+        .min(Comparator.comparingInt(known -> edits(known.letters(), letters)))
+        .map(Spelling::key);
   }
 
   private static String letters(String name) {
     return asVariable(name).replace("_", "");
   }
 
-  /** The Levenshtein distance. */
+  /** The Levenshtein distance, or any larger number if that is above {@link #MOST_EDITS}. */
   private static int edits(String from, String to) {
+    if (Math.abs(from.length() - to.length()) > MOST_EDITS) {
+      return Integer.MAX_VALUE;
+    }
     int[] previous = new int[to.length() + 1];
     for (int j = 0; j < previous.length; j++) {
       previous[j] = j;
@@ -182,9 +192,14 @@ public final class KeySpelling {
     for (int i = 1; i <= from.length(); i++) {
       int[] row = new int[previous.length];
       row[0] = i;
+      int least = i;
       for (int j = 1; j < row.length; j++) {
         int replaced = previous[j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
         row[j] = Math.min(replaced, Math.min(previous[j], row[j - 1]) + 1);
+        least = Math.min(least, row[j]);
+      }
+      if (least > MOST_EDITS) {
+        return Integer.MAX_VALUE;
       }
       previous = row;
     }
