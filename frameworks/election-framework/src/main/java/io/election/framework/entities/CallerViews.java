@@ -19,7 +19,7 @@ final class CallerViews {
   private final HeldSession held;
   private final List<Runnable> afterBody = new ArrayList<>();
 
-  /** The read-only entities that the body may change. */
+  /** The read-only entities and proxies that the body may change. */
   private final List<Object> writable = new ArrayList<>();
 
   CallerViews(HeldCall call, HeldSession held) {
@@ -56,17 +56,31 @@ final class CallerViews {
 
   /** A new session would write the body's change to an entity that the caller only reads. */
   void lendReadOnly(Object entity, List<Runnable> giveBack) {
+    makeWritable(entity, giveBack);
+    Values.visit(
+        held.context().getEntry(entity).getPersister(),
+        entity,
+        (_, value) -> {
+          if (held.values.isReadOnlyProxy(value) && held.values.held(value) == null) {
+            makeWritable(value, List.of());
+          }
+        });
+  }
+
+  private void makeWritable(Object reference, List<Runnable> giveBack) {
     PersistenceContext context = held.context();
-    EntityEntry entry = context.getEntry(entity);
-    context.setReadOnly(entity, context.isDefaultReadOnly());
-    writable.add(entity);
+    EntityEntry entry = context.getEntry(reference);
+    context.setReadOnly(reference, context.isDefaultReadOnly());
+    writable.add(reference);
     afterBody.add(
         () -> {
-          if (entry.equals(context.getEntry(entity))
-              && entry.getStatus() != Status.DELETED
-              && !awaitsFlush(entity)) {
+          boolean isHeld =
+              entry == null
+                  ? context.containsProxy(reference)
+                  : entry.equals(context.getEntry(reference));
+          if (isHeld && !awaitsFlush(reference)) {
             giveBack.forEach(Runnable::run);
-            context.setReadOnly(entity, true);
+            context.setReadOnly(reference, true);
           }
         });
   }
@@ -90,12 +104,14 @@ final class CallerViews {
         && held.session.getHibernateFlushMode() != FlushMode.MANUAL;
   }
 
-  private boolean awaitsFlush(Object entity) {
+  private boolean awaitsFlush(Object reference) {
+    Object entity = held.values.held(reference);
+    if (entity == null) {
+      return false;
+    }
     EntityEntry entry = held.context().getEntry(entity);
-    return entry != null
-        && entry.getStatus() == Status.MANAGED
-        && (held.values.isChanged(entity, entry)
-            || Values.collectionsOf(entry.getPersister(), entity).stream()
-                .anyMatch(held.values::isChangedCollection));
+    return entry.getStatus() == Status.DELETED
+        || held.values.isChanged(entity, entry)
+        || !held.values.changedCollections(entity, entry).isEmpty();
   }
 }

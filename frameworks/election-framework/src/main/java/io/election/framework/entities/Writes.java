@@ -14,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import org.hibernate.LockMode;
 import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.collection.spi.PersistentCollection;
-import org.hibernate.engine.spi.CollectionEntry;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.Status;
@@ -100,7 +99,10 @@ final class Writes {
     EntityEntry entry = context.getEntry(entity);
     boolean isUnseen = !call.isApart && !call.current.contains(entry) && isChanged(entity, entry);
     boolean isByBody = call.isApart || leftToBody.contains(entity);
-    for (Difference found : call.rereading.compare(entity, row, this::overwritesRows)) {
+    List<PersistentCollection<?>> changed = held.values.changedCollections(entity, entry);
+    for (Difference found :
+        call.rereading.compare(
+            entity, row, all -> Values.has(changed, all) && overwritesRows(all))) {
       if (call.isLocked && (isUnseen ? found.isForeign() : isByBody && !(found instanceof Old))) {
         throw overwrites(found);
       } else if (found instanceof Old old && entry.getStatus() == Status.MANAGED) {
@@ -116,21 +118,19 @@ final class Writes {
   }
 
   private boolean overwritesElements(Object entity, EntityEntry entry) {
-    EntityPersister type = entry.getPersister();
-    return type.hasCollections()
-        && Values.collectionsOf(type, entity).stream().anyMatch(this::overwritesRows);
+    return entry.getPersister().hasCollections()
+        && held.values.changedCollections(entity, entry).stream().anyMatch(this::overwritesRows);
   }
 
   /** Only a list with a table of its own can overwrite what another transaction has added. */
-  private boolean overwritesRows(PersistentCollection<?> all) {
-    CollectionEntry entry = all.wasInitialized() ? context.getCollectionEntry(all) : null;
-    CollectionPersister role = entry == null ? null : entry.getLoadedPersister();
+  private boolean overwritesRows(PersistentCollection<?> changed) {
+    CollectionPersister role = changed.wasInitialized() ? held.values.roleOf(changed) : null;
     return role != null
         && !role.isInverse()
         && !role.isOneToMany()
         && !(call.isApart
-            && (all instanceof Set || held.lent.contains(context.getEntry(all.getOwner()))))
-        && held.values.isChangedCollection(all);
+            && (changed instanceof Set
+                || held.lent.contains(context.getEntry(changed.getOwner()))));
   }
 
   /** A refresh or a rollback replaces the entry, and the caller's value with it. */

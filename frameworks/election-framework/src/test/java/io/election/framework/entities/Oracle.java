@@ -1,8 +1,11 @@
 package io.election.framework.entities;
 
 import io.election.api.Elections;
+import io.election.api.Registration;
+import io.election.engine.loop.GrantedCall;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.entities.HeldSession.Scope;
 import io.election.framework.entities.model.Program;
 import io.election.framework.entities.model.Trials;
 import io.election.member.keys.KeySource;
@@ -108,6 +111,12 @@ public final class Oracle implements AutoCloseable {
       }
       System.out.println(oracle.requireNoFault(1, Long.parseLong(arguments[1])));
     }
+  }
+
+  /** Takes Election's step for a body that shares this session, or suspends its transaction. */
+  public static Registration afterGrant(GrantedCall grant, Object session, boolean suspends) {
+    return Entities.afterGrant(
+        grant, List.of(session), suspends ? Scope.ARGUMENTS : Scope.ALL, same -> same);
   }
 
   static List<Case> cases() throws IOException {

@@ -33,6 +33,8 @@ enum Change {
   STEP,
   KEY,
   TAG,
+  /** Replaces the collection itself. */
+  NEW_TAGS,
   WATCHER,
   SUBCLASS,
   VERSIONED,
@@ -64,6 +66,7 @@ enum Change {
       case NO_LINE, AMOUNT -> NEW_LINE;
       case QUANTITY -> NO_PIECE;
       case STEP -> ORDER;
+      case NEW_TAGS -> TAG;
       case NO_SEAT -> VERSIONED;
       case REDEEM -> TOP_UP;
       default -> this;
@@ -72,7 +75,7 @@ enum Change {
 
   boolean concernsCollection() {
     return switch (attribute()) {
-      case SLOT, PHONES, NEW_LINE, NO_PIECE, ORDER, KEY, TAG, WATCHER -> true;
+      case SLOT, PHONES, NEW_LINE, NO_PIECE, ORDER, KEY, TAG, WATCHER, CACHED_SET -> true;
       default -> false;
     };
   }

@@ -64,6 +64,15 @@ final class Limits {
         && rivals.contains(Change.NO_LINE)) {
       texts.add("$Line");
     }
+    // The caller's transaction would write the first body's change of an argument over the
+    // second's.
+    Call first = program.calls().getFirst();
+    if (program.has(Trait.SUSPENDS)
+        && call.number() > 1
+        && first.gets().isArgument()
+        && call.writes().stream().anyMatch(it -> first.writes().stream().anyMatch(it::dependsOn))) {
+      texts.add("would overwrite");
+    }
     return texts.build();
   }
 
@@ -125,7 +134,7 @@ final class Limits {
       case FETCH_JOIN -> rivals.contains(Change.NEW_LINE);
 
       // Hibernate reports no load of an enhanced proxy, so its eager join looks like a query's.
-      case PROXY -> program.isEnhanced() && rivals.contains(Change.TAG);
+      case PROXY -> program.isEnhanced() && rivals.stream().anyMatch(Change.TAG::dependsOn);
       default -> false;
     };
   }

@@ -35,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.annotations.BatchSize;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
@@ -186,6 +188,10 @@ final class Model {
         case STEP -> steps.add("s" + by);
         case KEY -> prices.put("k" + by, prices.remove(Collections.max(prices.keySet())));
         case TAG -> tags.add("t" + by);
+        case NEW_TAGS ->
+            tags =
+                Stream.concat(tags.stream(), Stream.of("n" + by))
+                    .collect(Collectors.toCollection(HashSet::new));
         case WATCHER -> watchers.add(entities.getReference(Party.class, (long) by));
         default -> throw new IllegalArgumentException(change + " concerns no cart");
       }
@@ -213,7 +219,7 @@ final class Model {
         case NO_PIECE, QUANTITY -> pieces.stream().map(Piece::show).sorted().toList();
         case ORDER, STEP -> steps;
         case KEY -> new TreeMap<>(prices);
-        case TAG -> new TreeSet<>(tags);
+        case TAG, NEW_TAGS -> new TreeSet<>(tags);
         case WATCHER -> watchers.stream().map(Party::name).sorted().toList();
         default -> throw new IllegalArgumentException(change + " concerns no cart");
       };

@@ -36,6 +36,8 @@ public record Program(List<String> words) {
     READ_ONLY,
     /** Each body has its own transaction, as with open-in-view. Otherwise it joins the caller's. */
     REQUEST,
+    /** Each body suspends the caller's transaction, and saves its changes in a new session. */
+    SUSPENDS,
     /** A body flushes after each change, and then looks its entities up again. */
     FLUSHES,
     /** A body merges what it has changed, as Spring Data's {@code save} does. */
@@ -117,8 +119,8 @@ public record Program(List<String> words) {
   /** Returns whether the rival has removed the reason for the first call. */
   boolean isOvertaken() {
     return isVoucherGone()
-        || (changes("relies").contains(Change.VERSIONED)
-            && changes("rival1").contains(Change.VERSIONED));
+        || changes("relies").stream()
+            .anyMatch(it -> it != Change.REDEEM && changes("rival1").contains(it));
   }
 
   /** Returns whether the caller relies on a voucher that the rival deletes, and does not renew. */
@@ -145,10 +147,12 @@ public record Program(List<String> words) {
 
   /** Draws most changes from a few, so that the caller, the rival and the body meet. */
   private static final class Drawing {
+    /** A read-only proxy that no held entity refers to stays read-only, as without Election. */
     private static final List<Way> OF_READER =
-        List.of(Way.ID, Way.PROXY, Way.QUERY, Way.FETCH_JOIN, Way.PARTIAL_FETCH);
+        List.of(Way.ID, Way.QUERY, Way.FETCH_JOIN, Way.PARTIAL_FETCH);
+
     private static final List<Way> OF_CALLER =
-        Stream.concat(OF_READER.stream(), Stream.of(Way.CREATED, Way.NONE)).toList();
+        Stream.concat(OF_READER.stream(), Stream.of(Way.PROXY, Way.CREATED, Way.NONE)).toList();
     private static final List<Way> OF_BODY =
         List.of(
             Way.ID, Way.PROXY, Way.QUERY, Way.CACHED_QUERY, Way.ARGUMENT, Way.COMMAND, Way.UNSEEN);
@@ -158,6 +162,9 @@ public record Program(List<String> words) {
     private final List<String> words = new ArrayList<>();
     private final List<Change> theme;
 
+    /** What other sessions than the caller's change. */
+    private final List<Change> others = new ArrayList<>();
+
     Drawing(Random random) {
       this.random = random;
       List<Change> attributes =
@@ -166,56 +173,91 @@ public record Program(List<String> words) {
     }
 
     Program program() {
+      addTraits();
+      Way gets = some(has(Trait.READ_ONLY) ? OF_READER : OF_CALLER, 1).getFirst();
+      words.add("gets:" + gets);
+      add("loads", random.nextInt(4) == 0 ? ALL : some(theme, 1 + random.nextInt(6)));
+      addCall(1);
+      if (random.nextInt(3) == 0) {
+        addCall(2);
+      }
+      addChangesOfCaller(gets);
+      if (!has(Trait.READ_ONLY) && !has(Trait.SUSPENDS)) {
+        addSometimes("relies", List.of(Change.VERSIONED, Change.NO_SEAT, Change.REDEEM));
+        // A merge replaces the parts, also without Election.
+        if (!has(Trait.SAVES)) {
+          addSometimes("keeps", List.of(Change.STREET, Change.JSON, Change.SLOT));
+        }
+      }
+      return new Program(List.copyOf(words));
+    }
+
+    private void addTraits() {
       for (Trait trait : Trait.values()) {
         int oneIn =
             switch (trait) {
               case ENHANCED, FILTERED, REQUEST -> 2;
-              case LARGE, FLUSHES, SAVES -> 3;
+              case LARGE, SUSPENDS, FLUSHES, SAVES -> 3;
               case READ_ONLY, QUOTES, STATELESS -> 6;
               case UNLOCKED -> 15;
             };
-        if (random.nextInt(oneIn) == 0) {
+        if (random.nextInt(oneIn) == 0 && !(trait == Trait.SUSPENDS && has(Trait.REQUEST))) {
           words.add(trait.name());
         }
       }
-      boolean isReadOnly = words.contains(Trait.READ_ONLY.name());
-      Way gets = some(isReadOnly ? OF_READER : OF_CALLER, 1).getFirst();
-      // Hibernate itself writes an enhanced proxy that it has loaded read-only.
-      boolean isSpoilt = isReadOnly && gets == Way.PROXY && words.contains(Trait.ENHANCED.name());
-      words.add("gets:" + (isSpoilt ? Way.ID : gets));
-      add("loads", random.nextInt(4) == 0 ? ALL : some(theme, 1 + random.nextInt(6)));
-      List<Change> rivals = new ArrayList<>();
-      for (int number = 1; number <= (random.nextInt(3) == 0 ? 2 : 1); number++) {
-        if (number == 1 || words.contains(Trait.REQUEST.name())) {
-          rivals.addAll(add("rival" + number, some(theme, random.nextInt(5))));
-        }
-        Way bodyGets = some(OF_BODY, 1).getFirst();
-        words.add("call" + number + ":" + bodyGets);
-        add("reads" + number, random.nextInt(4) == 0 ? ALL : some(theme, random.nextInt(3)));
-        add("writes" + number, own(random.nextInt(4), _ -> !isReadOnly || bodyGets != Way.UNSEEN));
+    }
+
+    private void addCall(int number) {
+      if (number == 1 || has(Trait.REQUEST)) {
+        others.addAll(add("rival" + number, some(theme, random.nextInt(5))));
       }
+      List<Way> ways =
+          OF_BODY.stream().filter(it -> it != Way.UNSEEN || !has(Trait.SUSPENDS)).toList();
+      Way gets = some(ways, 1).getFirst();
+      words.add("call" + number + ":" + gets);
+      add("reads" + number, random.nextInt(4) == 0 ? ALL : some(theme, random.nextInt(3)));
+      List<Change> writes =
+          add("writes" + number, own(random.nextInt(4), it -> canWrite(gets, it)));
+      if (has(Trait.SUSPENDS)) {
+        others.addAll(writes);
+      }
+    }
+
+    private boolean canWrite(Way gets, Change change) {
+      if (has(Trait.SUSPENDS) && gets.isArgument()) {
+        // Both sessions write such a change, so it must bear a repetition.
+        return !change.concernsCollection()
+            && !List.of(Change.VERSIONED, Change.TOP_UP, Change.BUYER).contains(change.attribute());
+      }
+      return gets != Way.UNSEEN || !has(Trait.READ_ONLY);
+    }
+
+    /** The lock cannot protect a change outside it from another change of the same attribute. */
+    private void addChangesOfCaller(Way gets) {
       // Hibernate 7.4 refuses a change of a read-only entity's collection.
       Predicate<Change> isAllowed =
-          it -> !isReadOnly || (it.subject().equals(Model.Cart.class) && !it.concernsCollection());
-      // The lock cannot protect a change outside it from a rival's change of the same attribute.
-      Predicate<Change> isFree = it -> rivals.stream().noneMatch(by -> by.dependsOn(it));
-      List<Change> changes = own(random.nextInt(3), isAllowed.and(isFree));
-      // A second voucher would cause a flush, whose row locks would stop the rival.
-      add("changes", changes.contains(Change.REDEEM) ? List.of(Change.REDEEM) : changes);
+          it ->
+              !has(Trait.READ_ONLY)
+                  || (it.subject().equals(Model.Cart.class) && !it.concernsCollection());
+      // A body in another transaction would not see them.
+      if (!has(Trait.SUSPENDS)) {
+        List<Change> changes =
+            own(
+                random.nextInt(3),
+                isAllowed.and(it -> others.stream().noneMatch(by -> by.dependsOn(it))));
+        // A second voucher would cause a flush, whose row locks would stop the rival.
+        add("changes", changes.contains(Change.REDEEM) ? List.of(Change.REDEEM) : changes);
+      }
       // After the calls, the serial run has neither the caller's old price nor its partial list.
       Predicate<Change> isAlike =
           it ->
-              rivals.stream().noneMatch(it::dependsOn)
+              others.stream().noneMatch(it::dependsOn)
                   && (gets != Way.PARTIAL_FETCH || it.attribute() != Change.NEW_LINE);
       add("after", own(random.nextInt(3), isAllowed.and(isAlike)));
-      // A merge replaces the parts, also without Election.
-      if (!isReadOnly && !words.contains(Trait.SAVES.name())) {
-        addSometimes("keeps", List.of(Change.STREET, Change.JSON, Change.SLOT));
-      }
-      if (!isReadOnly) {
-        addSometimes("relies", List.of(Change.VERSIONED, Change.REDEEM));
-      }
-      return new Program(List.copyOf(words));
+    }
+
+    private boolean has(Trait trait) {
+      return words.contains(trait.name());
     }
 
     private List<Change> own(int count, Predicate<Change> test) {

@@ -3,7 +3,7 @@ package io.election.framework.entities.model;
 import io.election.api.Elections;
 import io.election.api.Registration;
 import io.election.engine.loop.GrantedCall;
-import io.election.framework.entities.Entities;
+import io.election.framework.entities.Oracle;
 import io.election.framework.entities.model.Model.Draft;
 import io.election.framework.entities.model.Model.Money;
 import io.election.framework.entities.model.Model.Rate;
@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.acme.Command;
+import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.StatelessSession;
 
@@ -125,7 +126,7 @@ final class Run {
     program.changes("keeps").forEach(it -> caller.parts.put(it, caller.cart().part(it, 1)));
     quote = program.has(Trait.QUOTES) ? caller.cart().price() : null;
     useStatelessSession("the caller");
-    program.changes("changes").forEach(change -> caller.get(change.subject()));
+    program.changes("changes").forEach(it -> Hibernate.initialize(caller.get(it.subject())));
     session.setDefaultReadOnly(false);
     if (program.has(Trait.REQUEST)) {
       commit();
@@ -170,23 +171,31 @@ final class Run {
       return;
     }
     beforeTransaction = mode == Mode.LOCKED && Limits.hasCause(program) ? tables.contents() : null;
+    Session callers = session;
+    boolean suspends = program.has(Trait.SUSPENDS);
+    session = suspends ? own.open(program.has(Trait.FILTERED)) : callers;
     Actor body = new Actor(session, call.gets());
     List<Object> given = give(call, body);
     Runnable transaction =
         () -> {
           begin();
           body(call, body);
-          if (program.has(Trait.REQUEST)) {
+          if (suspends || program.has(Trait.REQUEST)) {
             commit();
           }
         };
-
-    if (mode == Mode.LOCKED) {
-      lock(given, transaction);
-    } else {
-      transaction.run();
+    try {
+      if (mode == Mode.LOCKED) {
+        lock(callers, given, transaction);
+      } else {
+        transaction.run();
+      }
+    } finally {
+      if (suspends) {
+        Replica.end(session);
+        session = callers;
+      }
     }
-
     // The caller knows that its own call has deleted or replaced the voucher.
     if (call.writes().stream().anyMatch(change -> change.subject().equals(Voucher.class))) {
       caller.entities.remove(Voucher.class);
@@ -211,11 +220,11 @@ final class Run {
     return given;
   }
 
-  private void lock(List<Object> arguments, Runnable body) {
+  private void lock(Session callers, List<Object> arguments, Runnable body) {
     GrantedCall grant = new GrantedCall("cart", "Shop.sell()", false).with(arguments);
     Runnable task =
         () -> {
-          try (Registration _ = Entities.afterGrant(grant, List.of(session), same -> same)) {
+          try (Registration _ = Oracle.afterGrant(grant, callers, program.has(Trait.SUSPENDS))) {
             body.run();
           }
         };
@@ -229,7 +238,8 @@ final class Run {
     call.reads().forEach(change -> seen.put(name + " sees " + change, body.show(change)));
     for (Change change : call.writes()) {
       body.change(change, 2 * call.number() + 1);
-      if (program.has(Trait.SAVES) && body.entities.containsKey(change.subject())) {
+      if ((program.has(Trait.SAVES) || program.has(Trait.SUSPENDS))
+          && body.entities.containsKey(change.subject())) {
         session.merge(body.entities.get(change.subject()));
       }
       if (program.has(Trait.FLUSHES)) {
@@ -251,7 +261,7 @@ final class Run {
       session.setDefaultReadOnly(program.has(Trait.READ_ONLY));
       serially(changes);
     } else {
-      if (program.has(Trait.REQUEST) && beforeTransaction != null) {
+      if (beforeTransaction != null) {
         beforeTransaction = tables.contents();
       }
       begin();
