@@ -326,11 +326,13 @@ public final class LockLoad {
             long began = System.nanoTime();
             try {
               transfer.commit(from, to);
+              add("calls", 1);
+            } catch (NotLeaderException _) {
+              add("refused", 1);
             } catch (SQLException failure) {
               throw new IllegalStateException(failure);
             }
             figures.merge("longestCallNanos", System.nanoTime() - began, Math::max);
-            add("calls", 1);
           } while (endNanos - System.nanoTime() > 0);
         });
   }

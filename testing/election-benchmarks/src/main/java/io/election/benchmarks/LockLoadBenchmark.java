@@ -117,7 +117,7 @@ final class LockLoadBenchmark {
       case "hot-key" -> "callers | " + CROWD + " | JVM as a multiple of the first row";
       case "sets" -> "callers | keys of each | " + CROWD;
       case "transfers" ->
-          "replicas | locked by | calls a second | as a share of row locks | longest call, ms";
+          "replicas | locked by | calls a second | as a share of row locks | refused | longest call, ms";
       case "transaction" ->
           "keys | JVM for one of the last keys, ms | as a multiple of the first row";
       default -> "replicas | calls a second | longest wait, ms | smallest share of a replica";
@@ -240,11 +240,12 @@ final class LockLoadBenchmark {
       rates.add(rate(answers));
       trial.report(
           Markdown.format(
-              "%d | %s | %,.0f | %.2f | %,.0f",
+              "%d | %s | %,.0f | %.2f | %,.0f | %,.0f",
               count,
               lock,
               rates.getLast(),
               rates.getLast() / rates.getFirst(),
+              all(answers, each -> (double) each.count("refused")).sum(),
               all(answers, each -> each.millis("longestCall")).max().orElseThrow()),
           trial.askAll("weigh"));
     }
