@@ -87,8 +87,8 @@ public class ElectionExtension implements Extension {
   }
 
   private static boolean hasSkippableLock(Annotated part) {
-    return GuardAnnotation.find(part.getAnnotations(), Exclusive.class) instanceof Exclusive lock
-        && lock.onBusy() == Exclusive.OnBusy.SKIP;
+    Exclusive lock = GuardAnnotation.find(part.getAnnotations(), Exclusive.class);
+    return lock != null && lock.onBusy() == Exclusive.OnBusy.SKIP;
   }
 
   void addInterceptors(@Observes AfterTypeDiscovery event) {
