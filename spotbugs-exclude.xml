@@ -176,7 +176,7 @@
   </Match>
   <!-- Statements are made of constants, quoted identifiers and the pool's initial SQL. All values are parameters. -->
   <Match>
-    <Class name="~io\.election\.jdbc\.(AutoCommit|DatabaseCall|RowFence|\w*Dialect|TableSetup)"/>
+    <Class name="~io\.election\.jdbc\.(AutoCommit|DatabaseCall|RowFence|\w*Dialect|TableHolders|TableSetup)"/>
     <Bug pattern="SQL_INJECTION_JDBC,SQL_PREPARED_STATEMENT_GENERATED_FROM_NONCONSTANT_STRING"/>
   </Match>
   <!-- A test runs its own statements, and those of the manual. -->
@@ -256,6 +256,16 @@
   <Match>
     <Class name="io.election.framework.entities.HeldSession"/>
     <Bug pattern="SE_BAD_FIELD"/>
+  </Match>
+  <!-- CDI injects a proxy of the extension, which can be serialized. -->
+  <Match>
+    <Class name="io.election.cdi.TimerInterceptor"/>
+    <Bug pattern="SE_BAD_FIELD"/>
+  </Match>
+  <!-- The inherited equals would ignore the time zone of the application's trigger. -->
+  <Match>
+    <Class name="io.election.spring.CronFirings"/>
+    <Bug pattern="EQ_OVERRIDING_EQUALS_NOT_SYMMETRIC"/>
   </Match>
   <!-- No plain BasicValue has the type of these values, so it equals none of them either. -->
   <Match>

@@ -39,7 +39,7 @@ final class DatabaseCall {
   private @Nullable HeldConnection held;
 
   /** For the running thread only. */
-  private boolean onlyPrepares;
+  private volatile boolean onlyPrepares;
 
   private volatile boolean wasAutoCommit;
 

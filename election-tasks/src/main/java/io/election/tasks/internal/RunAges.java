@@ -63,7 +63,7 @@ final class RunAges {
     learn(outcome, age(run));
   }
 
-  private void learn(Outcome outcome, Duration duration) {
+  private synchronized void learn(Outcome outcome, Duration duration) {
     if (outcome == Outcome.SUCCEEDED && (longest == null || duration.compareTo(longest) > 0)) {
       longest = duration;
     }
@@ -92,7 +92,7 @@ final class RunAges {
     overlong.forEach(run -> warn(job, run, usual));
   }
 
-  private boolean isOverlong(Duration age) {
+  private synchronized boolean isOverlong(Duration age) {
     return longest == null
         ? age.compareTo(PATIENCE_WITH_FIRST_RUN) >= 0
         : age.compareTo(LEAST_PATIENCE) >= 0

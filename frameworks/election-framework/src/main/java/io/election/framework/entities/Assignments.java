@@ -61,8 +61,11 @@ final class Assignments {
               && !values.same(old.type, old.copy, part)
               && !mutableParts(old.owner).containsKey(part)) {
             throw old.call.failsWrite(
-                "a change to the %s of %s would be lost, because that object is from before the lock and has been replaced by a current one"
-                    .formatted(part.getClass().getSimpleName(), old.entry.getEntityName()));
+                "a change to the "
+                    + part.getClass().getSimpleName()
+                    + " of "
+                    + old.entry.getEntityName()
+                    + " would be lost, because that object is from before the lock and has been replaced by a current one");
           }
         });
   }

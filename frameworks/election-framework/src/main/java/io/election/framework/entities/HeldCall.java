@@ -73,8 +73,12 @@ final class HeldCall {
   }
 
   private String refusal(String what, String cause) {
-    return "%s is refused: %s was loaded before the lock, and %s; load it only inside the lock"
-        .formatted(name, what, cause);
+    return name
+        + " is refused: "
+        + what
+        + " was loaded before the lock, and "
+        + cause
+        + "; load it only inside the lock";
   }
 
   IllegalStateException unreadable(String statement, RuntimeException cause) {
