@@ -21,8 +21,9 @@ final class OtherSchemas {
   private static final String OWN_ROWS = "election-";
 
   private static final String REMEDY =
-      "; name the schema of this replica in election.jdbc.schema, or in JdbcOptions if your code"
-          + " opens the table";
+      "; name the holder's schema in election.jdbc.schema on all replicas, or in JdbcOptions if"
+          + " your code opens the table; only if the holder is a separate application, name this"
+          + " replica's own schema instead";
 
   private final DatabaseThreads threads;
   private final ConcurrentMap<Table, Watch> watches = new ConcurrentHashMap<>();

@@ -285,7 +285,9 @@ abstract class LeaseTableContract extends RecordRulesContract {
     assertThat(failure(() -> astray.read(List.of(name)))).contains("waits for a ttl");
     first.write(held(name, "ada"), "1");
     assertThat(failure(() -> astray.read(List.of(name))))
-        .contains("a live holder of " + name, "election.jdbc.schema");
+        .contains(
+            "a live holder of " + name,
+            "the holder's schema in election.jdbc.schema on all replicas");
     assertThat(failure(() -> astray.read(List.of("election-key/order=1")))).contains("live holder");
 
     assertThat(table(inSchema(tenant), PATIENT).read(List.of(name + "-other"))).isEmpty();
