@@ -24,15 +24,17 @@ final class DruidWall {
             cause -> String.valueOf(cause.getMessage()).startsWith("sql injection violation"));
   }
 
+  /** Returns whether the call's connection is one of Druid's. */
+  static boolean mayFilter(DatabaseCall call) throws SQLException {
+    return Reflection.unwrap(call.connection(), "com.alibaba.druid.pool.DruidPooledConnection")
+        .isPresent();
+  }
+
   /**
    * Throws the filter's exception if it rejects the usual write of leases or job records. It lets
    * their reads pass, so nothing else would show that before the first write.
    */
   static void requireWrites(DatabaseCall call, Table table, TableKind kind) throws SQLException {
-    if (Reflection.unwrap(call.connection(), "com.alibaba.druid.pool.DruidPooledConnection")
-        .isEmpty()) {
-      return;
-    }
     try {
       if (kind.isLeases()) {
         Stored lease = new Stored(new LeaseRecord("any", null, 1, Duration.ZERO, ""), "1");
@@ -54,7 +56,8 @@ final class DruidWall {
     String remedy =
         contents.equals(FenceTable.KIND.contents())
             ? RELAX
-            : "name a data source without that filter in election.jdbc.datasource, or " + RELAX;
+            : RELAX
+                + "; without @Fenced, you can instead name a data source without that filter in election.jdbc.datasource";
     return LeaseException.permanent(
         "Druid's filter wall rejects a statement on the " + contents + "; " + remedy, failure);
   }

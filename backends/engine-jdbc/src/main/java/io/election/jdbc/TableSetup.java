@@ -41,6 +41,9 @@ final class TableSetup {
 
   private static final long START_WAIT_MILLIS = 2000;
 
+  /** Druid's filter loads its parser during our first statement, which may then be given up. */
+  private static final int FURTHER_WAITS_FOR_DRUID = 8;
+
   private final TableKind kind;
 
   /** The table whose schema this one shares; null if it looks for its own. */
@@ -62,6 +65,7 @@ final class TableSetup {
   /** The isolation level of the first connection, for the leases only. */
   final CompletableFuture<Integer> isolation = new CompletableFuture<>();
 
+  private volatile boolean hasReachedDruid;
   private volatile boolean exists;
   private volatile List<Table> missed = List.of();
 
@@ -160,7 +164,7 @@ final class TableSetup {
    */
   void requireSupported(Future<?> firstLook, String alternative) {
     try {
-      firstLook.get(START_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+      await(firstLook, FURTHER_WAITS_FOR_DRUID);
     } catch (ExecutionException | TimeoutException | CancellationException failure) {
       // Any other failure may heal, and the first call reports it.
       if (failure.getCause() instanceof Dialect.Unsupported unsupported) {
@@ -176,6 +180,18 @@ final class TableSetup {
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void await(Future<?> look, int furtherWaits)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    try {
+      look.get(START_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | CancellationException slow) {
+      if (!hasReachedDruid || furtherWaits == 0) {
+        throw slow;
+      }
+      await(look.isCancelled() ? begin() : look, furtherWaits - 1);
     }
   }
 
@@ -434,8 +450,12 @@ final class TableSetup {
   private Table find(DatabaseCall call) throws SQLException {
     Table table = pinned.get();
     if (table == null) {
+      boolean isDruid = DruidWall.mayFilter(call);
+      hasReachedDruid = isDruid;
       table = locate(call);
-      DruidWall.requireWrites(call, table, kind);
+      if (isDruid) {
+        DruidWall.requireWrites(call, table, kind);
+      }
     }
     return isThere(call, table) ? pin(call, table) : table;
   }
@@ -555,7 +575,7 @@ final class TableSetup {
               + String.join(", ", others.stream().limit(5).toList())
               + "; replicas with different tables "
               + (kind.isLeases() ? "lead at the same time" : "repeat work")
-              + ": set election.jdbc.schema, or the schema of JdbcOptions if your code opens the table");
+              + ": name the same schema in election.jdbc.schema on all replicas, or in JdbcOptions if your code opens the table");
     }
     if (!comparesBytes(call, table)) {
       warnings.add(

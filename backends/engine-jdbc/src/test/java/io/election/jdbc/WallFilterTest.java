@@ -3,7 +3,10 @@ package io.election.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alibaba.druid.filter.FilterChain;
 import com.alibaba.druid.pool.DruidDataSource;
+import com.alibaba.druid.proxy.jdbc.ConnectionProxy;
+import com.alibaba.druid.proxy.jdbc.PreparedStatementProxy;
 import com.alibaba.druid.wall.WallConfig;
 import com.alibaba.druid.wall.WallFilter;
 import io.election.api.Fence;
@@ -15,8 +18,10 @@ import io.election.client.lease.LeaseRecords;
 import io.election.fixtures.servers.Ports;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -46,6 +51,32 @@ class WallFilterTest extends DatabaseTestBase {
 
       assertThat(renew(table(druid(url), PATIENT))).isTrue();
     }
+  }
+
+  /** In a new JVM, the filter loads its parser during our first statement. */
+  @Test
+  void startIsRefusedAlthoughTheFirstStatementIsGivenUp() throws Exception {
+    DruidDataSource pool = druid(mariaDb());
+    CompletableFuture<Void> isLoaded = new CompletableFuture<>();
+    CompletableFuture<Void> isLoading = new CompletableFuture<>();
+    pool.setProxyFilters(
+        List.of(
+            new WallFilter() {
+              @Override
+              public PreparedStatementProxy connection_prepareStatement(
+                  FilterChain chain, ConnectionProxy connection, String sql) throws SQLException {
+                isLoading.complete(null);
+                isLoaded.join();
+                return super.connection_prepareStatement(chain, connection, sql);
+              }
+            }));
+    LeaseTable table = table(pool, Duration.ofSeconds(5));
+    eventually(() -> isLoading.isDone() && table.firstLook.isCancelled());
+    isLoaded.complete(null);
+
+    assertThatThrownBy(table::requireSupported)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("Druid's filter wall", RELAXING, "without @Fenced");
   }
 
   @Test

@@ -304,7 +304,7 @@ public final class KeySweep {
       QueuedLogger.create()
           .log(
               Level.WARNING,
-              "the records of unused keys are not deleted, although their locks work: "
+              "the records of unused keys are not deleted: "
                   + Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     }
   }

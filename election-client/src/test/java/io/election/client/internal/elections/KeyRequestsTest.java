@@ -212,7 +212,7 @@ class KeyRequestsTest {
     assertThat(log.told())
         .singleElement()
         .asString()
-        .contains("WARNING", "locks work", "does not implement LeaseRecords.delete");
+        .contains("WARNING", "are not deleted", "does not implement LeaseRecords.delete");
     assertThat(requests("list")).hasSize(4);
     pass(TTL.multipliedBy(100));
     requests.clear();
