@@ -7,6 +7,7 @@ import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign.SeenHolder;
 import io.election.tasks.schedule.RunLock;
 import io.election.tasks.schedule.RunLock.Place;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -249,6 +250,12 @@ public final class NameLock {
   /** O6: it outlasts the lease of a dead holder. */
   long usualWaitNanos() {
     return 2 * campaign.leaseNanos();
+  }
+
+  /** Returns the usual wait for the lock of this name, or zero if it has none, as with a fake. */
+  public static Duration usualWait(Election name) {
+    NameLock lock = onDemand(name);
+    return Duration.ofNanos(lock == null ? 0 : lock.usualWaitNanos());
   }
 
   long patienceNanos() {

@@ -11,6 +11,7 @@ import io.election.api.Exclusive.OnBusy;
 import io.election.api.LockKey;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
+import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,11 +28,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,7 @@ class CronTimersTest {
 
   @RegisterExtension final Contexts contexts = new Contexts();
 
+  private final LogLines log = LogLines.open();
   private int earlierWarnings;
 
   /** Leaves the firings to the test. */
@@ -150,6 +153,12 @@ class CronTimersTest {
     }
 
     @Exclusive("mail")
+    void request(Runnable afterwards) {
+      SENT.add("request");
+      afterwards.run();
+    }
+
+    @Exclusive("mail")
     void flush() {
       SENT.add("buffer");
     }
@@ -179,6 +188,17 @@ class CronTimersTest {
     void twice() {
       once();
       body.run();
+      once();
+    }
+
+    @Scheduled(cron = HOURLY)
+    void slow() {
+      mail.send("invoice", body);
+    }
+
+    @Async("taskExecutor")
+    @Scheduled(cron = HOURLY)
+    void onExecutor() {
       once();
     }
 
@@ -293,6 +313,15 @@ class CronTimersTest {
     Timers.body = () -> {};
   }
 
+  @AfterEach
+  void closeLog() {
+    log.close();
+  }
+
+  private List<String> skips() {
+    return log.told().stream().filter(line -> line.contains("send() does not run")).toList();
+  }
+
   /** The shared replicas write to one output for all tests. */
   private List<String> warnings(CapturedOutput output) {
     return logged(output, "each replica").stream().skip(earlierWarnings).toList();
@@ -306,7 +335,7 @@ class CronTimersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"once", "annotated", "future", "async"})
+  @ValueSource(strings = {"once", "annotated", "future", "async", "onExecutor"})
   void lateTimerRepeatsNoFiring(String method, CapturedOutput output) {
     for (int firing = 0; firing < 5; firing++) {
       due = due.plusSeconds(3600);
@@ -326,6 +355,16 @@ class CronTimersTest {
   }
 
   @Test
+  void warningAllowsForABufferOnEachReplica(CapturedOutput output) {
+    fire("buffer", start(contexts, Steered.class, "shop", "region=north"));
+
+    assertThat(warnings(output))
+        .singleElement()
+        .asString()
+        .contains("that is right if each replica has its own work");
+  }
+
+  @Test
   void replicaWithTheFiringMakesAllItsCalls() {
     Timers.body =
         () -> {
@@ -339,33 +378,83 @@ class CronTimersTest {
     assertThat(SENT).hasSize(2);
   }
 
-  /** A late replica holds the lock while it learns that the firing is taken. */
+  /** A late replica holds the lock while it learns that the firing is taken, however slow it is. */
   @Test
-  void laterCallWaitsForABusyLockAlthoughItStatesNoWait() {
-    AtomicLong began = new AtomicLong();
-    CompletableFuture<Void> isHeld = new CompletableFuture<>();
+  void laterCallOutwaitsAHolderAlthoughItStatesNoWait() {
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    Timers.body =
+        () -> {
+          hold(late, mayEnd);
+          // Longer than a skippable call waits.
+          var _ = mayEnd.completeOnTimeout(null, 1500, TimeUnit.MILLISECONDS);
+        };
+
+    fire("twice", early);
+
+    assertThat(SENT).containsExactly("invoice", "request", "invoice");
+    assertThat(skips()).isEmpty();
+  }
+
+  @Test
+  void longHolderDelaysAFiringOnlyOnceAndEachLostCallWarns() {
+    CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    List<Thread> holders = new ArrayList<>();
+    List<Duration> waits = new ArrayList<>();
+    Timers.body =
+        () -> {
+          holders.add(hold(late, mayEnd));
+          for (int call = 0; call < 2; call++) {
+            long began = System.nanoTime();
+            early.getBean(Mail.class).send("further", () -> {});
+            waits.add(Duration.ofNanos(System.nanoTime() - began));
+          }
+        };
+
+    fire("twice", early);
+    mayEnd.complete(null);
+    await("the lock is free", () -> !holders.getFirst().isAlive());
+
+    assertThat(SENT).containsExactly("invoice", "request");
+    assertThat(skips()).hasSize(3);
+    assertThat(waits.getFirst()).isGreaterThan(Duration.ofSeconds(3));
+    assertThat(waits.getLast()).isLessThan(waits.getFirst().dividedBy(2));
+  }
+
+  @Test
+  void punctualReplicaSkipsAClaimedFiringWithoutAWarning() {
+    Timers.body = () -> CompletableFuture.runAsync(() -> fire("slow", late)).join();
+
+    fire("slow", early);
+
+    assertThat(SENT).hasSize(1);
+    assertThat(skips()).isEmpty();
+  }
+
+  @Test
+  void firingThatFindsTheCallOfAnEarlierOneWarns() {
+    Timers.body =
+        () -> {
+          due = due.plusSeconds(3600);
+          CompletableFuture.runAsync(() -> fire("slow", late)).join();
+        };
+
+    fire("slow", early);
+
+    assertThat(SENT).hasSize(1);
+    assertThat(skips()).hasSize(1);
+  }
+
+  /** Returns once a call outside any firing has the lock. */
+  private static Thread hold(ApplicationContext replica, CompletableFuture<Void> mayEnd) {
+    CompletableFuture<Void> isHeld = new CompletableFuture<>();
     Runnable hold =
         () -> {
           isHeld.complete(null);
           mayEnd.join();
         };
-    Thread holder =
-        Thread.ofVirtual().unstarted(() -> late.getBean(Mail.class).send("request", hold));
-    Timers.body =
-        () -> {
-          holder.start();
-          isHeld.join();
-          began.set(System.nanoTime());
-        };
-
-    fire("twice", early);
-    Duration waited = Duration.ofNanos(System.nanoTime() - began.get());
-    mayEnd.complete(null);
-    await("the lock is free", () -> !holder.isAlive());
-
-    assertThat(waited).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
-    assertThat(SENT).containsExactly("invoice", "request");
+    Thread holder = Thread.ofVirtual().start(() -> replica.getBean(Mail.class).request(hold));
+    isHeld.join();
+    return holder;
   }
 
   @Test

@@ -4,6 +4,8 @@ import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.KeyedNames;
 import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
@@ -13,6 +15,7 @@ import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -82,8 +85,7 @@ public final class SingleFiring implements JobTimer {
       Optional<String> refusal = job.ask(JobMachine::refusal);
       refusal.ifPresent(noStore);
       job.tell(JobMachine::report);
-      if (refusal.isPresent()
-          || job.record().map(JobRecord::claim).filter(by -> !by.due().isBefore(due)).isPresent()) {
+      if (refusal.isPresent() || job.record().filter(found -> covers(found, due)).isPresent()) {
         return refusal.isPresent();
       }
       boolean stops = driver.isStopping() || Thread.currentThread().isInterrupted();
@@ -98,6 +100,22 @@ public final class SingleFiring implements JobTimer {
     } finally {
       driver.awaitRecorded(job);
     }
+  }
+
+  /** J27: returns whether the store shows a claim of that firing or a later one. */
+  public static boolean isClaimed(JobDriver driver, String id, Instant due) {
+    try {
+      return driver.store().read(List.of(id)).get(id) instanceof JobStore.Found found
+          && covers(found.record(), due);
+    } catch (LeaseException _) {
+      // The caller then warns that its call may be lost.
+      return false;
+    }
+  }
+
+  private static boolean covers(JobRecord record, Instant due) {
+    JobRecord.Claim claim = record.claim();
+    return claim != null && !claim.due().isBefore(due);
   }
 
   /** Claims the firing, runs it on the calling thread, and returns whether it ran. */

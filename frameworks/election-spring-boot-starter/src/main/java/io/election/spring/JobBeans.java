@@ -46,7 +46,11 @@ final class JobBeans implements DestructionAwareBeanPostProcessor, SmartApplicat
   public Object postProcessAfterInitialization(Object bean, String name) {
     Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
     Advised proxy = bean instanceof AopInfrastructureBean ? null : FiringAdvice.proxyOf(bean);
-    if (proxy != null && !proxy.isFrozen() && !methods.of(type).isEmpty()) {
+    if (proxy == null || proxy.isFrozen()) {
+      return bean;
+    }
+    AsyncTimers.addTo(proxy, type);
+    if (!methods.of(type).isEmpty()) {
       String shared = beans.containsBean(name) ? plain(name) : "";
       names.computeIfAbsent(type, this::declaredNames).add(shared);
       FiringAdvice.addTo(proxy, shared, beans.getBean(LeaderOnlyAdvisor.class));

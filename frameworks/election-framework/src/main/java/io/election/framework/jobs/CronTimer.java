@@ -97,6 +97,7 @@ public final class CronTimer {
     private final String id;
     private final Instant due;
     private volatile @Nullable Boolean isWon;
+    private volatile boolean hasWaitedInVain;
 
     private Claim(JobRecords store, String id, Instant due) {
       this.store = store;
@@ -109,9 +110,28 @@ public final class CronTimer {
       return Boolean.FALSE.equals(isWon);
     }
 
-    /** Returns whether an earlier call has got the firing. */
-    public boolean isWon() {
-      return Boolean.TRUE.equals(isWon);
+    /**
+     * Returns whether another replica has the firing, for a call that has found the lock busy. It
+     * claims nothing, and waits for a claim that this replica is making.
+     */
+    public synchronized boolean isTakenElsewhere() {
+      if (isWon == null && SingleFiring.isClaimed(store.driver().orElseThrow(), id, due)) {
+        isWon = false;
+      }
+      return isLost();
+    }
+
+    /**
+     * Returns whether a call goes on waiting for a busy lock. No other replica will make it, and
+     * each of them holds the lock while it learns that.
+     */
+    public boolean mayWaitFurther() {
+      return Boolean.TRUE.equals(isWon) && !hasWaitedInVain;
+    }
+
+    /** Ends such waits until a call gets the lock, so that a long holder delays a timer once. */
+    public void waitedInVain() {
+      hasWaitedInVain = true;
     }
 
     /**
@@ -121,11 +141,12 @@ public final class CronTimer {
      *
      * @throws NotLeaderException if the store does not decide
      */
-    public boolean win() {
+    public synchronized boolean win() {
+      hasWaitedInVain = false;
       if (isWon == null) {
         isWon = SingleFiring.claim(store.driver().orElseThrow(), id, due, this::warnOfNoStore);
       }
-      return isWon();
+      return !isLost();
     }
 
     private void warnOfNoStore(String cause) {

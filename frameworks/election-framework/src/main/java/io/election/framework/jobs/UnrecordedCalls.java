@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  */
 public final class UnrecordedCalls {
 
-  private static final String UNGUARDED = "is called by a scheduled method that is not @LeaderOnly";
-
   private static final Set<String> OF_SPRING =
       Set.of(
           "org.springframework.scheduling.annotation.Scheduled",
@@ -34,7 +32,7 @@ public final class UnrecordedCalls {
 
   /** Warns if such a task makes this guarded call, and no other guarded call is around it. */
   public static void note(Method method) {
-    around().ifPresent(calls -> calls.warn(describe(method), UNGUARDED));
+    around().ifPresent(calls -> calls.warnOfTimer(describe(method)));
   }
 
   /**
@@ -48,9 +46,9 @@ public final class UnrecordedCalls {
       calls.warn(
           describe(method),
           "has Spring's @Scheduled, which makes no job in Quarkus",
-          "io.quarkus.scheduler.Scheduled");
+          "schedule it with io.quarkus.scheduler.Scheduled");
     } else if (calls != null && !isSafe.getAsBoolean()) {
-      calls.warn(describe(method), UNGUARDED);
+      calls.warnOfTimer(describe(method));
     }
   }
 
@@ -90,12 +88,20 @@ public final class UnrecordedCalls {
             CallScope.all(Task.class).stream().map(Task::calls))
         .findFirst()
         .filter(calls -> LeaderCall.find().isEmpty() && calls.warned.size() < MOST_NAMES)
-        .ifPresent(calls -> calls.warn("the exclusive task of " + name, UNGUARDED));
+        .ifPresent(calls -> calls.warnOfTimer("the exclusive task of " + name));
   }
 
   /** Takes the cause as the end of a sentence about the method. */
   public void warn(String method, String cause) {
-    warn(method, cause, "LeaderScheduler");
+    warn(method, cause, "schedule it with LeaderScheduler");
+  }
+
+  private void warnOfTimer(String method) {
+    warn(
+        method,
+        "is called by a scheduled method that is not @LeaderOnly",
+        "that is right if each replica has its own work, such as a buffer; if only one should run"
+            + " each firing, schedule it with LeaderScheduler");
   }
 
   private void warn(String method, String cause, String remedy) {
@@ -106,7 +112,7 @@ public final class UnrecordedCalls {
               method
                   + " "
                   + cause
-                  + ", so a firing during a change of leader is not caught up, and under a lock each replica runs it; schedule it with "
+                  + ", so a firing during a change of leader is not caught up, and under a lock each replica runs it; "
                   + remedy);
     }
   }

@@ -8,9 +8,11 @@ import io.election.api.thread.CallScope;
 import io.election.framework.calls.EarlyEnds;
 import io.election.framework.jobs.CronTimer;
 import io.election.tasks.AsyncCall;
+import io.election.tasks.CallDenial;
 import io.election.tasks.CallNesting;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LockRequest;
+import io.election.tasks.NameLock;
 import io.election.tasks.SeveralKeys;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,12 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs each call of an {@link Exclusive} method under its lock, or under those of its keys. */
 public final class LockGuard extends GuardedMethod {
-
-  /**
-   * J27: each other replica holds the lock for a moment, while it learns that the firing is taken.
-   * That must not skip a later call of the replica that has the firing.
-   */
-  private static final Duration LEAST_WAIT_IN_FIRING = Duration.ofSeconds(1);
 
   private final Locks locks;
   private final @Nullable Duration wait;
@@ -78,7 +74,7 @@ public final class LockGuard extends GuardedMethod {
     }
     CronTimer.Claim claim = claim().orElse(null);
     if (claim != null) {
-      return claim.isLost() ? skipped() : callInFiring(claim, arguments, body);
+      return claim.isLost() ? skipped() : callInFiring(claim, null, arguments, body);
     }
     try (CallScope shown = CallScope.show(this);
         LockRequest asked = request(key == null ? name : nameOf(key, arguments), wait, null)) {
@@ -100,20 +96,35 @@ public final class LockGuard extends GuardedMethod {
     return claimant == null ? Optional.empty() : CronTimer.claimOf(claimant, name);
   }
 
-  /** The thread of a timer may block, so it also waits for a method that returns a stage. */
+  /**
+   * The thread of a timer may block, so it also waits for a method that returns a stage.
+   *
+   * @param furtherWait null unless the call's own wait is over
+   */
   @SuppressWarnings("NullAway") // It does not see that the result of a Work may be null.
   private @Nullable Object callInFiring(
-      CronTimer.Claim claim, @Nullable Object[] arguments, Callable<@Nullable Object> body)
+      CronTimer.Claim claim,
+      @Nullable Duration furtherWait,
+      @Nullable Object[] arguments,
+      Callable<@Nullable Object> body)
       throws Exception {
-    boolean waitsLonger = claim.isWon() && wait != null && wait.compareTo(LEAST_WAIT_IN_FIRING) < 0;
     try (CallScope shown = CallScope.show(this);
-        LockRequest asked = request(name, waitsLonger ? LEAST_WAIT_IN_FIRING : wait, null)) {
+        LockRequest asked = request(name, furtherWait == null ? wait : furtherWait, null)) {
       GuardedCall call = asked.await().given(arguments);
-      if (call.leads() && !GuardedCall.start(Optional.of(call), claim::win)) {
+      boolean isBusy = CallDenial.of(call).filter(CallDenial::isBusy).isPresent();
+      if (call.leads()
+          ? !GuardedCall.start(Optional.of(call), claim::win)
+          : isBusy && claim.isTakenElsewhere()) {
         return call.endAfter(this::skipped, false);
+      } else if (isBusy && furtherWait != null) {
+        claim.waitedInVain();
       }
-      return returnsStage ? asStage(call, body).toCompletableFuture() : call(call, body);
+      if (!isBusy || furtherWait != null || !claim.mayWaitFurther()) {
+        return returnsStage ? asStage(call, body).toCompletableFuture() : call(call, body);
+      }
+      call.end();
     }
+    return callInFiring(claim, NameLock.usualWait(election), arguments, body);
   }
 
   @Override
