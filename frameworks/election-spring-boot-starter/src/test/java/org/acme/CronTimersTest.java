@@ -12,6 +12,7 @@ import io.election.api.LockKey;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
 import io.election.fixtures.LogLines;
+import io.election.framework.jobs.CronTimer;
 import io.election.layers.JobBackend;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -386,7 +387,7 @@ class CronTimersTest {
         () -> {
           hold(late, mayEnd);
           // Longer than a skippable call waits.
-          var _ = mayEnd.completeOnTimeout(null, 1500, TimeUnit.MILLISECONDS);
+          var _ = mayEnd.completeOnTimeout(null, 1200, TimeUnit.MILLISECONDS);
         };
 
     fire("twice", early);
@@ -396,28 +397,26 @@ class CronTimersTest {
   }
 
   @Test
-  void longHolderDelaysAFiringOnlyOnceAndEachLostCallWarns() {
+  void longHolderEndsTheFurtherWaitsUntilACallGetsTheLock() {
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
-    List<Thread> holders = new ArrayList<>();
-    List<Duration> waits = new ArrayList<>();
+    List<Boolean> waitsFurther = new ArrayList<>();
     Timers.body =
         () -> {
-          holders.add(hold(late, mayEnd));
-          for (int call = 0; call < 2; call++) {
-            long began = System.nanoTime();
-            early.getBean(Mail.class).send("further", () -> {});
-            waits.add(Duration.ofNanos(System.nanoTime() - began));
-          }
+          var claim = CronTimer.claimOf(Mail.class.getName() + "#send", "mail").orElseThrow();
+          Thread holder = hold(late, mayEnd);
+          early.getBean(Mail.class).send("lost", () -> {});
+          waitsFurther.add(claim.mayWaitFurther());
+          mayEnd.complete(null);
+          await("the lock is free", () -> !holder.isAlive() && !BACKEND.isHeld("mail"));
+          early.getBean(Mail.class).send("further", () -> {});
+          waitsFurther.add(claim.mayWaitFurther());
         };
 
     fire("twice", early);
-    mayEnd.complete(null);
-    await("the lock is free", () -> !holders.getFirst().isAlive());
 
-    assertThat(SENT).containsExactly("invoice", "request");
-    assertThat(skips()).hasSize(3);
-    assertThat(waits.getFirst()).isGreaterThan(Duration.ofSeconds(3));
-    assertThat(waits.getLast()).isLessThan(waits.getFirst().dividedBy(2));
+    assertThat(SENT).containsExactly("invoice", "request", "further", "invoice");
+    assertThat(skips()).hasSize(1);
+    assertThat(waitsFurther).containsExactly(false, true);
   }
 
   @Test
