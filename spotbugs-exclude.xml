@@ -176,7 +176,7 @@
   </Match>
   <!-- Statements are made of constants, quoted identifiers and the pool's initial SQL. All values are parameters. -->
   <Match>
-    <Class name="~io\.election\.jdbc\.(AutoCommit|DatabaseCall|RowFence|\w*Dialect|TableHolders|TableSetup)"/>
+    <Class name="~io\.election\.jdbc\.(AutoCommit|DatabaseCall|RowFences?|\w*Dialect|TableHolders|TableSetup)"/>
     <Bug pattern="SQL_INJECTION_JDBC,SQL_PREPARED_STATEMENT_GENERATED_FROM_NONCONSTANT_STRING"/>
   </Match>
   <!-- A test runs its own statements, and those of the manual. -->

@@ -36,13 +36,18 @@ public final class DirectCall implements LockRequest {
   private final CallRequest request;
   private final boolean followsSibling;
 
+  /** Whether its hold waits for the caller's transaction only because of this request. */
+  private final boolean hasJoinedTransaction;
+
   /** Null if its caller keeps the lock open. */
   private @Nullable OpenLock opened;
 
-  private DirectCall(NameLock lock, CallRequest request, boolean followsSibling) {
+  private DirectCall(
+      NameLock lock, CallRequest request, boolean followsSibling, boolean hasJoinedTransaction) {
     this.lock = lock;
     this.request = request;
     this.followsSibling = followsSibling;
+    this.hasJoinedTransaction = hasJoinedTransaction;
   }
 
   /**
@@ -121,6 +126,7 @@ public final class DirectCall implements LockRequest {
     CallRequest request = new CallRequest(lock, election, description, wait, allowsSkip);
     GuardedCall inner = CallNesting.beginInner(election, description);
     boolean followsSibling = false;
+    boolean hasJoinedTransaction = false;
     try {
       if (inner == null && !lock.container.admitsLock()) {
         request.answer.complete(request.denied(lock.left(description)));
@@ -131,7 +137,7 @@ public final class DirectCall implements LockRequest {
           lock.container.checkTransaction(lock.name, description);
         }
         followsSibling = lock.add(request, context);
-        Objects.requireNonNull(request.hold).keepForTransaction();
+        hasJoinedTransaction = Objects.requireNonNull(request.hold).keepForTransaction();
       } else {
         request.answer.complete(inner);
         keepForTransaction(lock, inner);
@@ -140,7 +146,7 @@ public final class DirectCall implements LockRequest {
       request.withdraw().ifPresent(GuardedCall::end);
       throw failure;
     }
-    return new DirectCall(lock, request, followsSibling);
+    return new DirectCall(lock, request, followsSibling, hasJoinedTransaction);
   }
 
   /** On a thread of its own, an inner call may be inside a transaction that outlasts the holder. */
@@ -186,10 +192,30 @@ public final class DirectCall implements LockRequest {
             + " has not ended; give the method a longer @WaitAtMost, or begin the transaction inside the lock");
   }
 
-  /** Returns what is left of its wait, for a further lock of the same call. */
-  public Duration waitLeft() {
-    long waited = lock.campaign.nanos() - request.sinceNanos;
+  /** Returns what is left of its wait for a further lock, if some time does not count. */
+  Duration waitLeft(long excusedNanos) {
+    long waited = lock.campaign.nanos() - request.sinceNanos - excusedNanos;
     return Duration.ofNanos(Math.max(0, request.waitNanos() - waited));
+  }
+
+  NameLock lock() {
+    return lock;
+  }
+
+  @Nullable NameHold hold() {
+    return request.hold;
+  }
+
+  /** Ends a request under which no work has run, so the caller's transaction need not keep it. */
+  void giveBack() {
+    Optional<GuardedCall> answer = request.withdraw();
+    NameHold hold = request.hold;
+    if (hold != null && hasJoinedTransaction) {
+      hold.leaveTransaction();
+    } else if (hold != null) {
+      hold.settle();
+    }
+    answer.ifPresent(GuardedCall::end);
   }
 
   /** Returns the answer, which may complete on the client's thread. */
@@ -223,10 +249,15 @@ public final class DirectCall implements LockRequest {
 
   /** Tells the meter of the decision, on a thread of the caller. */
   GuardedCall measured(GuardedCall call) {
+    return measured(call, 0);
+  }
+
+  /** The same for a call that has waited before this request. */
+  GuardedCall measured(GuardedCall call, long earlierNanos) {
     if (!call.isInner()) {
       long now = lock.campaign.nanos();
       Reason refusal = CallDenial.of(call).map(CallDenial::reason).orElse(null);
-      lock.campaign.meter().waited(lock.name, refusal, now - request.sinceNanos);
+      lock.campaign.meter().waited(lock.name, refusal, now - request.sinceNanos + earlierNanos);
       Optional.ofNullable(call.hold()).ifPresent(hold -> hold.measureFrom(now));
     }
     return call;

@@ -6,7 +6,7 @@ import io.election.api.NotLeaderException.Reason;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
 import io.election.api.thread.CallScope;
-import java.sql.Connection;
+import io.election.tasks.internal.WakeUps;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -78,9 +78,7 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
 
   /** Ends the first key last, so that the call which gets it finds the others free. */
   void end() {
-    for (int index = keys.size() - 1; index >= 0; index--) {
-      keys.get(index).end();
-    }
+    WakeUps.after(() -> keys.reversed().forEach(GuardedCall::end));
   }
 
   List<NameHold> holds() {
@@ -116,10 +114,7 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
   public Fence raise(
       GuardedCall call, FenceStore store, @Nullable String election, @Nullable String lock)
       throws SQLException {
-    List<Fence> fences = new ArrayList<>();
-    for (GuardedCall key : keys) {
-      fences.add(key.raise(store, election));
-    }
+    List<KeyFence> fences = KeyFence.raiseAll(keys, store);
     // Y2: a lease may have ended while the later rows were raised.
     if (!covers(call)) {
       throw new NotLeaderException(
@@ -127,16 +122,6 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
           null,
           Reason.LEASE_LOST);
     }
-    return new Fences(fences);
-  }
-
-  /** A checked row stays locked, so its successor waits while the later rows are checked. */
-  private record Fences(List<Fence> all) implements Fence {
-    @Override
-    public void check(Connection connection) throws SQLException {
-      for (Fence fence : all) {
-        fence.check(connection);
-      }
-    }
+    return KeyFence.join(fences, store);
   }
 }

@@ -102,11 +102,11 @@ final class HoldQueue {
         || asking.stream().anyMatch(NameHold::excludesOthers);
   }
 
-  boolean awaitOnlyCommit() {
+  boolean needNoLook() {
     return asking.isEmpty()
         && over.isEmpty()
         && awake.size() == 1
-        && awake.iterator().next().awaitsOnlyCommit();
+        && awake.iterator().next().needsNoLook();
   }
 
   // Siblings

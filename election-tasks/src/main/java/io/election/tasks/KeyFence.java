@@ -6,8 +6,11 @@ import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.FenceStore;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,18 +25,23 @@ final class KeyFence implements Fence {
   /** The rows that one hold has raised. Safe for use by any thread. */
   static final class Rows {
     private final Map<FenceStore, Fence> raised = new HashMap<>();
+    private final ReentrantLock raising = new ReentrantLock();
 
-    synchronized Fence raise(NameLock lock, GuardedCall call, FenceStore store)
-        throws SQLException {
-      // Y3: a second raise would bring a swept token back.
-      Fence row = raised.get(store);
-      if (row == null) {
-        row = write(lock, call, store);
-        raised.put(store, row);
+    KeyFence raise(NameLock lock, GuardedCall call, FenceStore store) throws SQLException {
+      raising.lock();
+      try {
+        // Y3: a second raise would bring a swept token back.
+        Fence row = raised.get(store);
+        if (row == null) {
+          row = write(lock, call, store);
+          raised.put(store, row);
+        }
+        KeyFence fence = new KeyFence(row, lock.name, call);
+        fence.requireLease();
+        return fence;
+      } finally {
+        raising.unlock();
       }
-      KeyFence fence = new KeyFence(row, lock.name, call);
-      fence.requireLease();
-      return fence;
     }
 
     private static Fence write(NameLock lock, GuardedCall call, FenceStore store)
@@ -42,6 +50,79 @@ final class KeyFence implements Fence {
         return store.raise(lock.name, call.token(), () -> call.lease.covers(call));
       } finally {
         lock.campaign.raised(store);
+      }
+    }
+  }
+
+  /** Raises the rows of several keys: together as far as the store can, and the others alone. */
+  static List<KeyFence> raiseAll(List<GuardedCall> keys, FenceStore store) throws SQLException {
+    raiseTogether(keys, store);
+    List<KeyFence> fences = new ArrayList<>();
+    for (GuardedCall key : keys) {
+      NameHold hold = holdOf(key);
+      fences.add(hold.fences.raise(hold.lock, key, store));
+    }
+    return fences;
+  }
+
+  /** All sets have one order of keys, so two threads cannot wait for each other here. */
+  @SuppressWarnings("LockNotBeforeTry") // The list has each lock that was taken.
+  private static void raiseTogether(List<GuardedCall> keys, FenceStore store) throws SQLException {
+    List<NameHold> locked = new ArrayList<>(keys.size());
+    Map<String, Long> tokens = new HashMap<>();
+    try {
+      for (GuardedCall key : keys) {
+        NameHold hold = holdOf(key);
+        hold.fences.raising.lock();
+        locked.add(hold);
+        if (!hold.fences.raised.containsKey(store)) {
+          tokens.put(hold.lock.name, key.token());
+        }
+      }
+      Map<String, Fence> rows = tokens.isEmpty() ? Map.of() : store.raiseUnlocked(tokens);
+      for (NameHold hold : locked) {
+        Fence written = rows.get(hold.lock.name);
+        if (written != null) {
+          hold.fences.raised.put(store, written);
+        }
+      }
+    } finally {
+      locked.forEach(hold -> hold.fences.raising.unlock());
+      locked.stream()
+          .filter(hold -> tokens.containsKey(hold.lock.name))
+          .forEach(hold -> hold.lock.campaign.raised(store));
+    }
+  }
+
+  /** An inner call of a call that was stopped belongs to no hold, but has the lease of one. */
+  private static NameHold holdOf(GuardedCall key) {
+    return ((CallLease.OfLock) key.lease).hold();
+  }
+
+  /** Returns the fence that checks all of these. */
+  static Fence join(List<KeyFence> keys, FenceStore store) {
+    return store
+        .join(keys.stream().map(key -> key.row).toList())
+        .<Fence>map(rows -> new AtOnce(keys, rows))
+        .orElseGet(() -> new InTurn(keys));
+  }
+
+  /** Y2: it asks each lease before and after the one check of all rows. */
+  private record AtOnce(List<KeyFence> keys, Fence rows) implements Fence {
+    @Override
+    public void check(Connection connection) throws SQLException {
+      keys.forEach(KeyFence::requireLease);
+      rows.check(connection);
+      keys.forEach(KeyFence::requireLease);
+    }
+  }
+
+  /** A checked row stays locked, so its successor waits while the later rows are checked. */
+  private record InTurn(List<KeyFence> keys) implements Fence {
+    @Override
+    public void check(Connection connection) throws SQLException {
+      for (KeyFence key : keys) {
+        key.check(connection);
       }
     }
   }

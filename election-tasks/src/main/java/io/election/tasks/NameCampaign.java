@@ -52,6 +52,11 @@ public interface NameCampaign {
     return false;
   }
 
+  /** Returns whether the answer to a request shows a busy name's holder, without a look-up. */
+  default boolean refusalShowsHolder() {
+    return false;
+  }
+
   /** Notes that the fence of a key may have a row in this store, which has to be swept. */
   default void raised(FenceStore store) {}
 

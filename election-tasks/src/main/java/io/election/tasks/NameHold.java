@@ -3,6 +3,7 @@ package io.election.tasks;
 import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.NotLeaderException.Reason;
+import io.election.api.internal.KeyedNames;
 import io.election.api.log.QueuedLogger;
 import io.election.tasks.schedule.RunLock;
 import io.election.tasks.schedule.RunLock.Need;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,20 +162,23 @@ final class NameHold {
     lock.campaign.wake();
   }
 
-  /** The next holder would otherwise not see the writes of the calling thread's transaction. */
-  void keepForTransaction() {
+  /**
+   * The next holder would otherwise not see the writes of the calling thread's transaction.
+   *
+   * @return whether it waits for a transaction now, and did not before
+   */
+  boolean keepForTransaction() {
     synchronized (monitor) {
       if (transaction != null || state == State.ENDED) {
-        return;
+        return false;
       }
     }
-    lock.container
-        .transactionEnd()
-        .ifPresent(
-            end -> {
-              setTransaction(lock.campaign.caller());
-              TransactionEnd.keep(end, this, () -> setTransaction(null));
-            });
+    CompletionStage<Void> end = lock.container.transactionEnd().orElse(null);
+    if (end != null) {
+      setTransaction(lock.campaign.caller());
+      TransactionEnd.keep(end, this, () -> setTransaction(null));
+    }
+    return end != null;
   }
 
   /** Undoes {@link #keepForTransaction} for a call whose work never began. */
@@ -464,8 +469,11 @@ final class NameHold {
     return state == State.ASKING && !waiting.isEmpty() && answered.isEmpty();
   }
 
-  boolean awaitsOnlyCommit() {
-    return state == State.HELD && transaction != null && isIdle(false);
+  /** Returns whether it has a key or only awaits a commit. A replica may have thousands of both. */
+  boolean needsNoLook() {
+    return state == State.HELD
+        && waiting.isEmpty()
+        && (KeyedNames.isKey(lock.name) || (transaction != null && isIdle(false)));
   }
 
   /** Describes the direct call that has the name. */

@@ -10,6 +10,7 @@ import io.election.tasks.schedule.RunLock.Place;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ public final class NameLock {
   /** A call that has no decision at the end of its wait gives the server this much longer. */
   static final long SLACK_NANOS = 2 * EXPIRY_SLACK_NANOS;
 
-  private static final int RENEWALS_IN_LEASE = 5;
+  static final int RENEWALS_IN_LEASE = 5;
 
   final String name;
   final NameCampaign campaign;
@@ -48,6 +49,9 @@ public final class NameLock {
   private long lookedNanos;
   private long ownToken;
   private @Nullable SeenHolder firstSeen;
+
+  /** Null while no set waits to hear that the name is busy. */
+  private @Nullable CompletableFuture<Void> foundBusy;
 
   /** Makes the lock of a name that is not asked for yet. */
   public NameLock(String name, NameCampaign campaign, Container container) {
@@ -112,6 +116,30 @@ public final class NameLock {
     }
   }
 
+  /** Y8: returns whether other work has the name, or this replica leaves it to others for now. */
+  boolean isBusy() {
+    synchronized (runs) {
+      // An old sighting counts too: it costs only round trips, and a slow server has no fresh one.
+      return isHeldHere()
+          || turns.restNanos(campaign.nanos()) > 0
+          || campaign
+              .holder()
+              .filter(seen -> seen.leader().term() > ownToken && !campaign.isOwn(seen.leader()))
+              .isPresent();
+    }
+  }
+
+  /** Completes in the next turn that finds the name {@linkplain #isBusy busy}. */
+  CompletableFuture<Void> whenBusy() {
+    synchronized (runs) {
+      if (isBusy()) {
+        campaign.wake();
+      }
+      foundBusy = foundBusy == null ? new CompletableFuture<>() : foundBusy;
+      return foundBusy;
+    }
+  }
+
   /** Returns whether the calling thread's transaction has the name from an earlier call. */
   boolean isKeptForTransaction() {
     synchronized (runs) {
@@ -160,6 +188,11 @@ public final class NameLock {
     }
     open.forEach(NameHold::deliver);
     synchronized (runs) {
+      // After the answers, so that no call takes its own grant for a rival's.
+      if (foundBusy != null && isBusy()) {
+        foundBusy.complete(null);
+        foundBusy = null;
+      }
       open.forEach(holds::putAside);
       if (holds.awaitRelease() && (isAsking || campaign.isKept() || campaign.isReleased())) {
         holds.released();
@@ -173,8 +206,8 @@ public final class NameLock {
 
   /** Looks the holder up if that is due, and returns the nanoseconds until the next look. */
   private long watchHolder(List<NameHold> open, long now) {
-    if (holds.awaitOnlyCommit()) {
-      // K24: a transaction may keep thousands. A loss wakes the lock, and a look detects a freeze.
+    if (holds.needNoLook()) {
+      // K24: a replica may keep thousands. A loss wakes the lock, and a look detects a freeze.
       return renewalNanos();
     }
     // G3: the name of a runner that dies expires only while somebody watches it.

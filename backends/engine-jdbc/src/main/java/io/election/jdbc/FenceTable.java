@@ -18,6 +18,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -115,6 +116,39 @@ final class FenceTable implements FenceStore {
   }
 
   @Override
+  public Map<String, Fence> raiseUnlocked(Map<String, Long> tokens) throws SQLException {
+    try {
+      Table table = setup.table();
+      Map<String, RowFence> rows = new HashMap<>();
+      tokens.forEach(
+          (name, token) -> rows.put(name, new RowFence(this, table, fitted(name), token)));
+      rows.values().removeIf(fence -> !mayUpsert(fence));
+      Map<String, Fence> written = new HashMap<>();
+      if (!rows.isEmpty()) {
+        upsert(table, rows)
+            .forEach(name -> written.put(name, Objects.requireNonNull(rows.get(name))));
+      }
+      return written;
+    } catch (LeaseException failure) {
+      if (SqlFailures.isOverdueStatement(failure)) {
+        return Map.of();
+      }
+      throw notRaised(Collections.min(tokens.keySet()), failure);
+    }
+  }
+
+  /** On MySQL, a long list of names may lock the whole table. */
+  @Override
+  public Optional<Fence> join(List<Fence> fences) {
+    List<RowFence> rows = fences.stream().map(RowFence.class::cast).toList();
+    return rows.size() > 1
+            && rows.getFirst().table().dialect() instanceof PostgreSqlDialect
+            && rows.stream().allMatch(row -> row.table().equals(rows.getFirst().table()))
+        ? Optional.of(new RowFences(rows))
+        : Optional.empty();
+  }
+
+  @Override
   public void exclude(String name, long token) throws SQLException {
     try {
       RowFence fence = new RowFence(this, setup.table(), fitted(name), token);
@@ -172,11 +206,11 @@ final class FenceTable implements FenceStore {
     RowSweep.delete(threads, setup, "token", rows);
   }
 
-  private static Map<String, Long> tokens(PreparedStatement query) throws SQLException {
+  static Map<String, Long> tokens(PreparedStatement query) throws SQLException {
     Map<String, Long> tokens = new HashMap<>();
     try (ResultSet rows = query.executeQuery()) {
       while (rows.next()) {
-        tokens.put(rows.getString(1), rows.getLong(2));
+        tokens.merge(rows.getString(1), rows.getLong(2), Math::max);
       }
     }
     return tokens;
@@ -298,10 +332,14 @@ final class FenceTable implements FenceStore {
 
   /** Returns false if it has written nothing. The usual statements then find the cause. */
   private boolean upsert(RowFence fence) throws LeaseException {
+    return !upsert(fence.table(), Map.of(fence.name(), fence)).isEmpty();
+  }
+
+  private Set<String> upsert(Table table, Map<String, RowFence> fences) throws LeaseException {
     try {
-      return upserts.write(fence.name(), fence);
+      return upserts.writeAll(fences);
     } catch (SQLException failure) {
-      throw setup.failure(fence.table(), failure);
+      throw setup.failure(table, failure);
     }
   }
 
@@ -320,6 +358,12 @@ final class FenceTable implements FenceStore {
   /** Reads the committed token, whatever the snapshot of the caller's transaction shows. */
   Optional<Long> stored(Table table, String name) throws LeaseException {
     return call(table, call -> read(call, table, name, ""));
+  }
+
+  /** The same for several rows. */
+  Map<String, Long> stored(Table table, List<String> names) throws LeaseException {
+    String all = "SELECT name, token FROM " + table.sql();
+    return call(table, call -> table.dialect().select(call, all, names, FenceTable::tokens));
   }
 
   private static Optional<Long> read(DatabaseCall call, Table table, String name, String lock)

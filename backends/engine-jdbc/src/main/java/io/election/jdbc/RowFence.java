@@ -17,35 +17,18 @@ import java.util.function.BooleanSupplier;
 record RowFence(FenceTable fences, Table table, String name, long token) implements Fence {
 
   /** Has PostgreSQL end a transaction that freezes after its check. A shorter limit stays. */
-  private static final String IDLE_LIMIT =
+  static final String IDLE_LIMIT =
       "CASE WHEN current_setting('idle_in_transaction_session_timeout')::interval"
           + " NOT BETWEEN '1ms' AND '10s'"
           + " THEN set_config('idle_in_transaction_session_timeout', '10s', true) END";
 
   @Override
   public void check(Connection connection) throws SQLException {
-    if (connection.getAutoCommit() && !isInXaTransaction(connection)) {
-      throw new SQLException(
-          "the fence of "
-              + name
-              + " needs a transaction, but the connection is in auto-commit mode",
-          "25000");
-    }
-    if (refusesLocks(connection)) {
+    if (!needsCheck(connection)) {
       return;
     }
     try {
-      Optional<Long> seen = lock(connection);
-      // The row has had this token, so no reset of the tokens explains a higher one.
-      requireLatest(seen, () -> false);
-      if (!seen.equals(Optional.of(token))) {
-        throw new TokenNotSeenException(
-            "the transaction is older than the fence of "
-                + name
-                + ", or that row of "
-                + table.shown()
-                + " was reset; repeat the call");
-      }
+      requireOwn(lock(connection));
     } catch (SQLException failure) {
       fences.forget(name);
       // Above read committed, a successor shows as a serialization failure, as other conflicts do.
@@ -57,6 +40,32 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
         }
       }
       throw failure;
+    }
+  }
+
+  /** Returns false for a transaction that cannot write, and throws if there is none. */
+  boolean needsCheck(Connection connection) throws SQLException {
+    if (connection.getAutoCommit() && !isInXaTransaction(connection)) {
+      throw new SQLException(
+          "the fence of "
+              + name
+              + " needs a transaction, but the connection is in auto-commit mode",
+          "25000");
+    }
+    return !refusesLocks(connection);
+  }
+
+  /** Refuses the transaction unless the row that it has locked has this token. */
+  void requireOwn(Optional<Long> seen) throws SQLException {
+    // The row has had this token, so no reset of the tokens explains a higher one.
+    requireLatest(seen, () -> false);
+    if (!seen.equals(Optional.of(token))) {
+      throw new TokenNotSeenException(
+          "the transaction is older than the fence of "
+              + name
+              + ", or that row of "
+              + table.shown()
+              + " was reset; repeat the call");
     }
   }
 

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -66,20 +67,37 @@ final class SharedWrites<R> {
    *     writes it alone, which also finds the cause
    */
   boolean write(String name, R row) throws SQLException, LeaseException {
-    Write<R> own = new Write<>(name, row, new CompletableFuture<>());
+    return !writeAll(Map.of(name, row)).isEmpty();
+  }
+
+  /** The same for several rows, by name. Returns the names that were written. */
+  Set<String> writeAll(Map<String, R> rows) throws SQLException, LeaseException {
+    List<Write<R>> own = new ArrayList<>();
+    new TreeMap<>(rows)
+        .forEach((name, row) -> own.add(new Write<>(name, row, new CompletableFuture<>())));
     if (!waitsForAnother(own)) {
       try {
-        run(List.of(own));
+        run(own);
       } finally {
         handOver();
       }
     }
-    return await(own);
+    Set<String> written = new HashSet<>();
+    try {
+      for (Write<R> write : own) {
+        if (await(write)) {
+          written.add(write.name());
+        }
+      }
+    } finally {
+      own.stream().filter(write -> !write.isWritten().isDone()).forEach(this::withdraw);
+    }
+    return written;
   }
 
-  private synchronized boolean waitsForAnother(Write<R> write) {
+  private synchronized boolean waitsForAnother(List<Write<R>> writes) {
     if (isWriting) {
-      waiting.add(write);
+      waiting.addAll(writes);
       return true;
     }
     isWriting = true;
@@ -147,7 +165,6 @@ final class SharedWrites<R> {
         return write.isWritten().get();
       }
     } catch (InterruptedException interrupted) {
-      withdraw(write);
       throw SqlFailures.interrupted(interrupted);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof SQLException failure) {

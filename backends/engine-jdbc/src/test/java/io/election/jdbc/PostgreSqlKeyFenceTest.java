@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.Fence;
 import io.election.api.LockNames;
 import io.election.api.NotLeaderException;
+import io.election.api.internal.TokenNotSeenException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PostgreSqlKeyFenceTest extends DatabaseTestBase {
 
   private static final String KEY = LockNames.of("account", 1);
+  private static final String OTHER = LockNames.of("account", 2);
   private static final String DROP_KEY =
       "ALTER TABLE election_fence DROP CONSTRAINT election_fence_pkey; ";
 
@@ -76,6 +79,56 @@ class PostgreSqlKeyFenceTest extends DatabaseTestBase {
     checked.commit();
     raise(3);
     assertThat(tokens()).containsExactly("3");
+  }
+
+  private Fence raiseBoth(long token) throws SQLException {
+    Map<String, Fence> rows = fences.raiseUnlocked(Map.of(KEY, token, OTHER, token));
+    assertThat(rows).hasSize(2);
+    return fences.join(List.copyOf(rows.values())).orElseThrow();
+  }
+
+  @Test
+  void oneCheckLocksEachRowOfASet() throws Exception {
+    Connection checked = uncommitted(url);
+    raiseBoth(1).check(checked);
+    String free = LockNames.of("account", 3);
+
+    assertThat(fences.raiseUnlocked(Map.of(KEY, 2L, OTHER, 2L, free, 2L))).containsOnlyKeys(free);
+    assertThat(column(checked, "SHOW idle_in_transaction_session_timeout")).containsExactly("10s");
+
+    checked.commit();
+    raiseBoth(2);
+    assertThat(fences.raiseUnlocked(Map.of(KEY, 1L, OTHER, 3L))).containsOnlyKeys(OTHER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"})
+  void successorOfAnyKeyRefusesTheSet(String isolation) throws Exception {
+    long token = 0;
+    for (String lost : List.of(KEY, OTHER)) {
+      Fence both = raiseBoth(++token);
+      Connection open =
+          uncommitted(url, "SET TRANSACTION ISOLATION LEVEL " + isolation, "SELECT 1");
+      fences.raise(lost, ++token, () -> false);
+
+      assertThatThrownBy(() -> both.check(open))
+          .isInstanceOf(NotLeaderException.class)
+          .hasMessageContaining(lost);
+      open.rollback();
+    }
+  }
+
+  @Test
+  void setNeedsATransactionAndEachOfItsRows() throws Exception {
+    Fence both = raiseBoth(1);
+    Connection connection = uncommitted(url);
+    connection.setAutoCommit(true);
+    assertThatThrownBy(() -> both.check(connection)).hasMessageContaining("needs a transaction");
+
+    fences.delete(Map.of(OTHER, 1L));
+    assertThatThrownBy(() -> both.check(uncommitted(url)))
+        .isInstanceOf(TokenNotSeenException.class)
+        .hasMessageContaining(OTHER);
   }
 
   @Test

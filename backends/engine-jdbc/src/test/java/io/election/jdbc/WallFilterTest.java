@@ -134,6 +134,9 @@ class WallFilterTest extends DatabaseTestBase {
         version = jobs.write(JobRecord.of("shop/sync", "daily"), version).orElseThrow();
         commit(fences.raise(SweepContract.key(round), 1, () -> true), database);
       }
+      Map<String, Fence> set =
+          fences.raiseUnlocked(Map.of(SweepContract.key(0), 2L, SweepContract.key(1), 2L));
+      commit(fences.join(List.copyOf(set.values())).orElse(_ -> {}), database);
       commit(fences.raise("billing", 1, () -> true), database);
       sweep(fences);
       leases.delete(List.copyOf(leases.list("billing").values()));

@@ -5,6 +5,7 @@ import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -60,6 +61,20 @@ public interface FenceStore {
    * @param mayWait whether to go on waiting for a predecessor's transaction
    */
   Fence raise(String name, long token, BooleanSupplier mayWait) throws SQLException;
+
+  /**
+   * Raises those of these rows of keys that it can write together and without a wait.
+   *
+   * @return the fence of each row that it has written; the others need {@link #raise}
+   */
+  default Map<String, Fence> raiseUnlocked(Map<String, Long> tokens) throws SQLException {
+    return Map.of();
+  }
+
+  /** Returns a fence that checks all of these fences of its own with one statement, if it can. */
+  default Optional<Fence> join(List<Fence> fences) {
+    return Optional.empty();
+  }
 
   /**
    * Raises a row to at least a token, and waits briefly for each transaction that has passed its

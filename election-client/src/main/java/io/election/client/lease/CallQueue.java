@@ -13,10 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Schedules the calls of one kind, such as renewals. Each key has its own due time and its own
- * back-off, and is in at most one call at a time. The key that has been due longest goes first.
+ * back-off, and is in at most one call at a time. Urgent keys that are due go first, and then the
+ * key that has been due longest.
  *
  * @param <K> a name, or a grant
  */
@@ -31,6 +33,12 @@ final class CallQueue<K> {
       new TreeSet<>(
           Comparator.<Entry>comparingLong(entry -> entry.dueNanos)
               .thenComparingLong(entry -> entry.order));
+
+  /** The urgent ones among them. */
+  private final NavigableSet<Entry> urgent = new TreeSet<>(waiting.comparator());
+
+  /** Chooses the urgent keys. To be set before the first key is added. */
+  Predicate<K> isUrgent = _ -> false;
 
   /** A key stays here until its call ends, also if it is removed and added again meanwhile. */
   private final Set<K> underWay = new HashSet<>();
@@ -63,11 +71,23 @@ final class CallQueue<K> {
   /** Adds a key, or changes its due time. */
   void schedule(K key, long dueNanos) {
     Entry entry = entries.computeIfAbsent(key, Entry::new);
-    waiting.remove(entry);
+    stopWaiting(entry);
     entry.dueNanos = dueNanos;
     if (!underWay.contains(key)) {
-      waiting.add(entry);
+      beginWaiting(entry);
     }
+  }
+
+  private void beginWaiting(Entry entry) {
+    waiting.add(entry);
+    if (isUrgent.test(entry.key)) {
+      urgent.add(entry);
+    }
+  }
+
+  private void stopWaiting(Entry entry) {
+    waiting.remove(entry);
+    urgent.remove(entry);
   }
 
   /** Makes every key due. */
@@ -83,7 +103,7 @@ final class CallQueue<K> {
     }
   }
 
-  /** The key that the next call begins with. One must be waiting. */
+  /** The key that has been due longest. One must be waiting. */
   K first() {
     return waiting.first().key;
   }
@@ -91,7 +111,7 @@ final class CallQueue<K> {
   void remove(K key) {
     Entry entry = entries.remove(key);
     if (entry != null) {
-      waiting.remove(entry);
+      stopWaiting(entry);
       failures.remove(key);
     }
   }
@@ -135,12 +155,13 @@ final class CallQueue<K> {
    * @param horizonNanos keys that are due after this time stay out of the call
    * @param againNanos when the keys of the call are due again
    */
-  List<K> begin(long horizonNanos, long againNanos) {
+  List<K> begin(long nowNanos, long horizonNanos, long againNanos) {
     // Calls of equal size, or the last of them would be filled up with keys of the first.
     int share = divideUp(size(), divideUp(size(), keysPerCall));
     List<K> keys = new ArrayList<>();
     while (keys.size() < share && !waiting.isEmpty() && dueNanos() <= horizonNanos) {
-      K key = waiting.first().key;
+      boolean isUrgentDue = !urgent.isEmpty() && urgent.first().dueNanos <= nowNanos;
+      K key = (isUrgentDue ? urgent : waiting).first().key;
       underWay.add(key);
       schedule(key, againNanos);
       keys.add(key);
@@ -158,7 +179,7 @@ final class CallQueue<K> {
       failures.remove(entry.key);
       entry.pauseNanos = shortestPauseNanos;
       entry.pauseLimitNanos = longestPauseNanos;
-      waiting.add(entry);
+      beginWaiting(entry);
     }
   }
 
@@ -187,7 +208,7 @@ final class CallQueue<K> {
   void forgetCalls() {
     calls = 0;
     underWay.clear();
-    waiting.addAll(entries.values());
+    entries.values().forEach(this::beginWaiting);
   }
 
   /** The number of keys whose latest call failed. */

@@ -1,5 +1,6 @@
 package io.election.client.lease;
 
+import io.election.api.internal.KeyedNames;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
 import java.time.Duration;
@@ -55,6 +56,8 @@ final class CallSchedule {
     // Nothing is lost by waiting, and a server that starts has enough to do.
     this.acquisitions = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, ttlNanos);
     this.renewals = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, beatNanos / 2);
+    // G8: thousands of keys must not cost the client its elections.
+    renewals.isUrgent = name -> !KeyedNames.isKey(name);
     this.releases =
         new CallQueue<>(
             policy.namesPerCall(), Math.min(beatNanos / 2, RELEASE_PAUSE_NANOS), beatNanos);
@@ -73,16 +76,16 @@ final class CallSchedule {
       Consumer<List<String>> acquire) {
     while (releaseAtNanos() <= nowNanos) {
       // Without filling up, so that a release that fails does not keep later ones in the queue.
-      release.accept(releases.begin(nowNanos, nowNanos));
+      release.accept(releases.begin(nowNanos, nowNanos, nowNanos));
     }
     while (renewAtNanos() <= nowNanos) {
-      renew.accept(renewals.begin(Long.MAX_VALUE, nowNanos + beatNanos));
+      renew.accept(renewals.begin(nowNanos, Long.MAX_VALUE, nowNanos + beatNanos));
     }
     watchLoad(nowNanos);
     while (acquireAtNanos() <= nowNanos) {
       long horizonNanos =
           isPolledFaster.test(acquisitions.first()) ? nowNanos + lockPollNanos() : Long.MAX_VALUE;
-      acquire.accept(acquisitions.begin(horizonNanos, nowNanos + pollNanos()));
+      acquire.accept(acquisitions.begin(nowNanos, horizonNanos, nowNanos + pollNanos()));
     }
   }
 

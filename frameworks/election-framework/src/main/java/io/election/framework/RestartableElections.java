@@ -335,6 +335,7 @@ class RestartableElections implements Elections, ReenterableElections {
             name,
             description,
             wait,
+            entrance.sets(),
             (each, left) -> entrance.request(each, description, left, false, null))) {
       return DirectCall.runTask(asked.await(), task);
     }

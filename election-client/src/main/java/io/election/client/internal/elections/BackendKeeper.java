@@ -86,6 +86,11 @@ public final class BackendKeeper extends LeaseKeeper {
     return hasQuickRecords || (hasQuickKeys && KeyedNames.isKey(name));
   }
 
+  @Override
+  boolean refusalShowsHolder() {
+    return backend instanceof RecordBackend;
+  }
+
   private void refused(Set<String> names, long askedNanos) {
     demanded.refused(names, askedNanos);
     followed.refused(names, backend.lastSeen(names), askedNanos);

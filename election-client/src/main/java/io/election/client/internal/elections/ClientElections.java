@@ -25,6 +25,7 @@ import io.election.tasks.ApplicationWork;
 import io.election.tasks.DirectCall;
 import io.election.tasks.HoldingCall;
 import io.election.tasks.LockRequest;
+import io.election.tasks.SetQueue;
 import io.election.tasks.SeveralKeys;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public final class ClientElections implements LeaseControl {
   private static final Duration PATIENCE_WHEN_CLOSING = Duration.ofSeconds(2);
 
   private final KeyCounts keys = new KeyCounts();
+  private final SetQueue sets = new SetQueue();
   private final LookalikeWarnings lookalikes =
       new LookalikeWarnings(warning -> QueuedLogger.create().log(Level.WARNING, warning));
 
@@ -130,6 +132,7 @@ public final class ClientElections implements LeaseControl {
             stored,
             description,
             wait,
+            sets,
             (each, left) -> DirectCall.request(open(each), description, left, false, null))) {
       return DirectCall.runTask(asked.await(), task);
     }

@@ -208,6 +208,11 @@ final class DemandedNames {
     }
 
     @Override
+    public boolean refusalShowsHolder() {
+      return keeper.refusalShowsHolder();
+    }
+
+    @Override
     public Optional<String> refusal() {
       return Optional.of(election.refusal)
           .filter(text -> !text.isEmpty() && keeper.isRefused(election.name()));

@@ -21,6 +21,7 @@ import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
 import io.election.tasks.NameCampaign;
 import io.election.tasks.NameLock;
+import io.election.tasks.internal.WakeUps;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -183,6 +184,11 @@ abstract class LeaseKeeper implements KeySweep.Client {
    */
   abstract boolean handsOverQuickly(String name);
 
+  /** See {@link NameCampaign#refusalShowsHolder}. */
+  boolean refusalShowsHolder() {
+    return false;
+  }
+
   /** Returns why requests fail at present. */
   abstract Optional<String> trouble();
 
@@ -298,7 +304,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
   /** Has the keeper's thread do something. For any thread. */
   public void execute(Runnable task) {
     news.add(task);
-    LockSupport.unpark(thread);
+    wake();
   }
 
   /**
@@ -408,7 +414,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   @Override
   public final void wake() {
-    LockSupport.unpark(thread);
+    WakeUps.wake(thread);
   }
 
   final LeasedElection find(String name, Supplier<LeasedElection> fresh) {
@@ -488,7 +494,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
       needsRepair = true;
       throw halfDone;
     } finally {
-      LockSupport.unpark(thread);
+      wake();
     }
   }
 

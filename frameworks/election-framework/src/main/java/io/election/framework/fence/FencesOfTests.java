@@ -5,6 +5,7 @@ import io.election.api.internal.FenceStore;
 import io.election.api.lease.LeaseException;
 import java.sql.SQLException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -75,6 +76,17 @@ final class FencesOfTests implements FenceStore {
     Fence fence = table.raise(name, shifted, mayWait);
     remember(name, shifted);
     return fence;
+  }
+
+  /** A test may have to shift each token. */
+  @Override
+  public Map<String, Fence> raiseUnlocked(Map<String, Long> tokens) throws SQLException {
+    return isTest.getAsBoolean() ? Map.of() : table.raiseUnlocked(tokens);
+  }
+
+  @Override
+  public Optional<Fence> join(List<Fence> fences) {
+    return table.join(fences);
   }
 
   /** Many suites empty all tables before each test. */

@@ -2,6 +2,7 @@ package io.election.contracts.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.LockNames;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
@@ -144,6 +145,18 @@ class ManyLeasesTest {
 
     assertThat(requestsIn(10)).as("three batches, each read and written").isEqualTo(60);
     assertThat(lost).isEmpty();
+  }
+
+  @Test
+  void electionIsKeptBesideMoreKeysThanTheServerCanRenew() {
+    want(1, new CallPolicy(100, 1, Duration.ofMillis(200)), 1);
+    IntStream.range(0, 2_000).forEach(key -> session.want(LockNames.of("account", key)));
+    world.pass(2 * SECOND);
+
+    roundTripNanos = SECOND / 4;
+    world.pass(30 * SECOND);
+
+    assertThat(lost).isNotEmpty().doesNotContainAnyElementsOf(names);
   }
 
   @Test

@@ -4,9 +4,11 @@ import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.LeaseException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +21,9 @@ record FenceRows(Table table, KeyReplica replica) implements FenceStore {
   /** The rows that all replicas share. */
   static final class Table {
     final Map<String, Long> rows = new TreeMap<>();
+
+    /** Whether one statement raises or checks several rows, as on PostgreSQL. */
+    boolean joinsRows = true;
 
     /** The replicas whose transactions have checked each row. */
     private final Map<String, Set<KeyReplica>> locks = new HashMap<>();
@@ -45,7 +50,44 @@ record FenceRows(Table table, KeyReplica replica) implements FenceStore {
       }
       replica.process.sleep(20 * KeyWorld.MILLISECOND);
     }
-    return connection -> check(name, token);
+    return new Row(this, name, token);
+  }
+
+  private record Row(FenceRows store, String name, long token) implements Fence {
+    @Override
+    public void check(Connection connection) throws SQLException {
+      store.check(List.of(this));
+    }
+  }
+
+  @Override
+  public Map<String, Fence> raiseUnlocked(Map<String, Long> tokens) {
+    if (!table.joinsRows) {
+      return Map.of();
+    }
+    try {
+      return replica.process.ask(
+          "raise",
+          () -> {
+            Map<String, Fence> written = new HashMap<>();
+            tokens.forEach(
+                (name, token) -> {
+                  if (table.rows.getOrDefault(name, 0L) < token
+                      && table.raise(name, token) == token) {
+                    written.put(name, new Row(this, name, token));
+                  }
+                });
+            return written;
+          });
+    } catch (LeaseException overdue) {
+      return Map.of();
+    }
+  }
+
+  @Override
+  public Optional<Fence> join(List<Fence> fences) {
+    List<Row> rows = fences.stream().map(Row.class::cast).toList();
+    return table.joinsRows ? Optional.of(_ -> check(rows)) : Optional.empty();
   }
 
   /** Like the product's table, it tries again after a statement has timed out. */
@@ -57,24 +99,29 @@ record FenceRows(Table table, KeyReplica replica) implements FenceStore {
     }
   }
 
-  private void check(String name, long token) throws SQLException {
+  private void check(List<Row> rows) throws SQLException {
     KeyProcess process = replica.process;
-    process.world.require(
-        table.rows.containsKey(name) || replica.holds(name, token),
-        "a former holder locks the gap of a swept row");
+    for (Row row : rows) {
+      process.world.require(
+          table.rows.containsKey(row.name) || replica.holds(row.name, row.token),
+          "a former holder locks the gap of a swept row");
+    }
     boolean[] isOpen = {true};
     try {
-      long stored =
+      boolean hasTokens =
           process.ask(
               "check",
               () -> {
-                if (isOpen[0] && table.rows.containsKey(name)) {
-                  table.locks(name).add(replica);
+                for (Row row : rows) {
+                  if (isOpen[0] && table.rows.containsKey(row.name)) {
+                    table.locks(row.name).add(replica);
+                  }
                 }
-                return table.rows.getOrDefault(name, 0L);
+                return rows.stream()
+                    .allMatch(row -> table.rows.getOrDefault(row.name, 0L) == row.token);
               });
-      if (stored != token) {
-        throw new NotLeaderException("the row has the token " + stored);
+      if (!hasTokens) {
+        throw new NotLeaderException("a row has another token");
       }
     } catch (LeaseException broken) {
       isOpen[0] = false;

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the product's lock of one key with the lease session and the sweep of its replica. */
 final class KeyCampaign implements NameCampaign, Election, LeaderCalls.Awaited, LeadershipView {
@@ -24,6 +25,7 @@ final class KeyCampaign implements NameCampaign, Election, LeaderCalls.Awaited, 
   private final String key;
   private final NameLock lock;
   private final LeaderCalls calls = new LeaderCalls();
+  private @Nullable SeenHolder seen;
 
   KeyCampaign(KeyReplica replica, String key) {
     this.replica = replica;
@@ -115,14 +117,23 @@ final class KeyCampaign implements NameCampaign, Election, LeaderCalls.Awaited, 
     replica.wake();
   }
 
-  // Its calls never learn who the holder is, and so wait until their bound.
+  @Override
+  public boolean refusalShowsHolder() {
+    return true;
+  }
+
+  // Unless the trial shows holders, its calls never learn of one, and so wait until their bound.
+
+  void refused(Optional<Leader> holder, long askedNanos) {
+    seen = holder.map(one -> new SeenHolder(one, askedNanos, nanos())).orElse(null);
+  }
 
   @Override
   public void lookUp() {}
 
   @Override
   public Optional<SeenHolder> holder() {
-    return Optional.empty();
+    return Optional.ofNullable(seen);
   }
 
   @Override

@@ -4,6 +4,10 @@ import static io.election.simulator.keys.KeyWorld.MILLISECOND;
 import static io.election.simulator.keys.KeyWorld.TTL;
 
 import io.election.api.lease.LeaseException;
+import io.election.tasks.DirectCall;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.NameLock;
+import io.election.tasks.SeveralKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** The clock, threads and requests of one replica. A fault can strike around each request. */
-final class KeyProcess {
+final class KeyProcess implements SeveralKeys.Waiter {
   final KeyWorld world;
 
   /** Each runs once, in the task that is about to send a request of this kind. */
@@ -27,6 +31,9 @@ final class KeyProcess {
   /** Whether the clock stands still during a freeze. */
   boolean stopsClock;
 
+  /** The time that a slow server adds to each answer. */
+  long extraLatency;
+
   boolean isDead;
 
   private final double rate;
@@ -38,7 +45,8 @@ final class KeyProcess {
     this.rate = world.random.nextDouble(0.98, 1.02);
   }
 
-  long nanos() {
+  @Override
+  public long nanos() {
     return (long)
         (((stopsClock ? Math.max(world.now, frozenUntil) : world.now) - stoppedNanos) * rate);
   }
@@ -78,10 +86,29 @@ final class KeyProcess {
     return answer.join();
   }
 
+  @Override
+  public boolean mayWait(NameLock lock) {
+    return true;
+  }
+
+  @Override
+  public GuardedCall answer(DirectCall key) {
+    return await(key.answer());
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The action does not fail.
+  public boolean endsWithin(CompletableFuture<?> future, long nanos) {
+    CompletableFuture<Boolean> isInTime = new CompletableFuture<>();
+    future.thenRun(() -> isInTime.complete(true));
+    after(Math.max(0, nanos), () -> isInTime.complete(false));
+    return await(isInTime);
+  }
+
   /** Runs one atomic statement at the server, and blocks the calling task. */
   <T> T ask(String kind, Supplier<T> statement) throws LeaseException {
     requests.merge(kind, 1, Integer::sum);
-    Objects.requireNonNullElse(before.remove(kind), this::mayPause).run();
+    approach(kind);
     // A statement that is given up runs at once, late or never. Late ones need sound clocks.
     boolean isGivenUp = strikes();
     long delay = isGivenUp && !stopsClock && world.random.nextBoolean() ? pause() : latency();
@@ -89,12 +116,20 @@ final class KeyProcess {
     if (!isGivenUp || world.random.nextInt(3) > 0) {
       world.after(delay, () -> result.set(statement.get()));
     }
-    sleep(isGivenUp ? world.random.nextLong(5 * MILLISECOND, TTL / 2) : delay + latency());
+    sleep(
+        isGivenUp
+            ? world.random.nextLong(5 * MILLISECOND, TTL / 2)
+            : delay + latency() + extraLatency);
     mayPause();
     if (isGivenUp) {
       throw new LeaseException("no answer", null);
     }
     return Objects.requireNonNull(result.get());
+  }
+
+  /** Runs what a trial has planned before this kind of request, or else may pause. */
+  void approach(String kind) {
+    Objects.requireNonNullElse(before.remove(kind), this::mayPause).run();
   }
 
   void mayPause() {

@@ -16,6 +16,7 @@ import io.election.client.partition.HolderList;
 import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.NameLock;
+import io.election.tasks.SetQueue;
 import io.election.tasks.SeveralKeys;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -33,6 +34,9 @@ final class KeyReplica implements KeySweep.Client {
   final KeyProcess process;
   final LeaseSession session;
   final KeySweep sweep;
+
+  /** It admits one set of three keys at a time, or two pairs. */
+  final SetQueue sets = new SetQueue(4);
 
   private final KeyWorld world;
   private final RecordBackend backend;
@@ -57,6 +61,13 @@ final class KeyReplica implements KeySweep.Client {
             process::spawn);
     if (trial.leases.isSql) {
       session.pollFaster(key -> true);
+    }
+    if (trial.showsHolders) {
+      session.onRefusal(
+          (keys, askedNanos) ->
+              keys.stream()
+                  .filter(campaigns::containsKey)
+                  .forEach(key -> campaign(key).refused(backend.seenHolder(key), askedNanos)));
     }
   }
 
@@ -99,8 +110,8 @@ final class KeyReplica implements KeySweep.Client {
   boolean incrementEach(String set, Runnable work) {
     List<String> keys = KeySets.namesIn(set);
     GuardedCall call =
-        new SeveralKeys(set, "the call", null, (key, wait) -> request(campaign(key), wait))
-            .await(asked -> process.await(asked.answer()));
+        new SeveralKeys(set, "the call", null, sets, (key, wait) -> request(campaign(key), wait))
+            .await(process);
     try {
       return call.leads() && call.proceed(() -> transactEach(keys, call, work));
     } catch (NotLeaderException refused) {
@@ -134,7 +145,7 @@ final class KeyReplica implements KeySweep.Client {
     }
     work.run();
     fence.check(null);
-    process.mayPause();
+    process.approach("commit");
     for (String key : keys) {
       trial.ledger.commits(key, tokens.get(key), counts.get(key));
     }

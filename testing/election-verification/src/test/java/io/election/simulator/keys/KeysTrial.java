@@ -8,7 +8,9 @@ import io.election.api.internal.KeyedNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Replicas lock, fence and sweep keys, while they freeze, lose answers and crash. */
 public final class KeysTrial {
@@ -21,6 +23,9 @@ public final class KeysTrial {
 
   /** If not, the sweep sees only holders, as on etcd and Raft. */
   boolean sweepsRecords = true;
+
+  /** Whether a refusal tells a call who holds its key. */
+  boolean showsHolders;
 
   private final List<KeyReplica> replicas = new ArrayList<>();
   private boolean hasTransfers;
@@ -38,6 +43,10 @@ public final class KeysTrial {
     HOT_KEY,
     OPPOSITE_TRANSFERS,
     ONE_KEY_LOST,
+    LATE_RAISE_OF_A_SET,
+    SET_FREEZES_AFTER_ITS_CHECK,
+    SETS_BEHIND_A_BUSY_KEY,
+    CROWD_OF_SETS,
     TRANSFERS_WITH_FAULTS,
     TRANSFERS_WITH_STOPPED_CLOCKS
   }
@@ -74,14 +83,20 @@ public final class KeysTrial {
     switch (scenario) {
       case RANDOM_FAULTS, STOPPED_CLOCKS, WITHOUT_RECORDS -> randomFaults();
       case SWEEP_BEFORE_INSERT -> sweepBeforeInsert();
-      case LATE_RAISE -> lateRaise();
+      case LATE_RAISE -> lateRaise(frozen -> call(frozen, KEY));
+      case LATE_RAISE_OF_A_SET ->
+          lateRaise(frozen -> frozen.process.spawn(() -> frozen.incrementEach(keys(0), () -> {})));
       case RETURNING_KEY -> returningKey();
       case CRASH_WITH_MANY_KEYS -> crashWithManyKeys();
       case HOT_KEY -> hotKey();
       case OPPOSITE_TRANSFERS -> oppositeTransfers();
       case ONE_KEY_LOST -> oneKeyLost();
+      case SETS_BEHIND_A_BUSY_KEY -> setsBehindABusyKey();
+      case SET_FREEZES_AFTER_ITS_CHECK -> setFreezesAfterItsCheck();
+      case CROWD_OF_SETS -> crowdOfSets();
       case TRANSFERS_WITH_FAULTS, TRANSFERS_WITH_STOPPED_CLOCKS -> {
         hasTransfers = true;
+        drawServer();
         randomFaults();
       }
     }
@@ -89,6 +104,16 @@ public final class KeysTrial {
 
   private static String key(int number) {
     return LockNames.of("account", number);
+  }
+
+  private static String keys(Integer... numbers) {
+    return LockNames.each("account", List.of(numbers));
+  }
+
+  /** Chooses how the server treats sets. */
+  private void drawServer() {
+    showsHolders = world.random.nextBoolean();
+    fences.joinsRows = world.random.nextBoolean();
   }
 
   private KeyReplica start() {
@@ -182,7 +207,7 @@ public final class KeysTrial {
   }
 
   /** Y2: a raise that has timed out inserts the swept row again, just before the check. */
-  private void lateRaise() {
+  private void lateRaise(Consumer<KeyReplica> caller) {
     KeyReplica frozen = start();
     frozen.process.before.put(
         "check",
@@ -193,7 +218,7 @@ public final class KeysTrial {
           world.require(ledger.count(KEY) == 1 && fences.rows.isEmpty(), "no sweep");
           fences.raise(KEY, token);
         });
-    call(frozen, KEY);
+    caller.accept(frozen);
     world.pass(7 * TTL);
     requireNothingLeft();
     world.require(ledger.count(KEY) == 1, "the frozen call has committed");
@@ -252,6 +277,7 @@ public final class KeysTrial {
 
   /** Y7: without faults, no call is refused. */
   private void oppositeTransfers() {
+    drawServer();
     leases.isSql = world.random.nextBoolean();
     for (KeyReplica replica : List.of(start(), start())) {
       for (int thread = 0; thread < 2; thread++) {
@@ -272,6 +298,7 @@ public final class KeysTrial {
 
   /** Y7: a successor changes one key, while the holder keeps the others. */
   private void oneKeyLost() {
+    drawServer();
     String lost = key(world.random.nextInt(3));
     KeyReplica holder = start();
     Runnable work =
@@ -282,11 +309,70 @@ public final class KeysTrial {
           holder.process.sleep(world.random.nextLong(TTL / 2, 6 * TTL));
           world.require(ledger.count(lost) == 1, "no successor");
         };
-    holder.process.spawn(
-        () -> holder.incrementEach(LockNames.each("account", List.of(0, 1, 2)), work));
+    holder.process.spawn(() -> holder.incrementEach(keys(0, 1, 2), work));
     world.pass(7 * TTL);
     requireNothingLeft();
     world.require(ledger.commits == 1, "a holder commits without one of its keys");
+  }
+
+  /** Y7: the check has locked each row, so the successor of any key waits for the commit. */
+  private void setFreezesAfterItsCheck() {
+    drawServer();
+    String wanted = key(world.random.nextInt(3));
+    KeyReplica frozen = start();
+    frozen.process.before.put(
+        "commit",
+        () -> {
+          call(start(), wanted);
+          frozen.process.freeze(3 * TTL);
+        });
+    transfer(frozen, keys(0, 1, 2));
+    world.pass(4 * TTL);
+    requireNothingLeft();
+    world.require(ledger.count(wanted) == 2, "a call has failed");
+  }
+
+  /** Y8: sets that wait for a key keep neither their later keys nor their places in the queue. */
+  private void setsBehindABusyKey() {
+    showsHolders = true;
+    KeyReplica crowded = start();
+    KeyReplica other = start();
+    KeyReplica holder = world.random.nextBoolean() ? crowded : other;
+    holder.process.spawn(() -> holder.increment(key(1), TTL));
+    world.pass(TTL / 10);
+    transfer(crowded, keys(0, 1, 2));
+    transfer(crowded, keys(1, 3, 4));
+    world.pass(TTL / 10);
+    transfer(crowded, keys(5, 6, 7));
+    transfer(other, keys(2, 3, 4));
+    world.pass(TTL / 10);
+    world.require(ledger.count(key(2)) == 1, "a call waits while it holds a later key");
+    world.require(ledger.count(key(5)) == 1, "a call waits while it holds a place in the queue");
+    world.pass(2 * TTL);
+    requireNothingLeft();
+    world.require(ledger.count(key(1)) == 3, "a call has failed");
+  }
+
+  /** Y8: all sets of free keys run, although the queue lasts longer than any wait for one key. */
+  private void crowdOfSets() {
+    KeyReplica replica = start();
+    replica.process.extraLatency = 50 * MILLISECOND;
+    int sets = 60;
+    for (int set = 0; set < sets; set++) {
+      transfer(replica, keys(3 * set, 3 * set + 1, 3 * set + 2));
+    }
+    while (ledger.commits < 3 * sets) {
+      world.pass(TTL / 10);
+      long held =
+          IntStream.range(0, 3 * sets).filter(number -> replica.token(key(number)) > 0).count();
+      world.require(held <= 30, "the replica holds " + held + " keys");
+    }
+    world.require(world.now > 7 * TTL, "the queue is too short for this test");
+  }
+
+  private void transfer(KeyReplica replica, String set) {
+    replica.process.spawn(
+        () -> world.require(replica.incrementEach(set, () -> {}), "a transfer is refused"));
   }
 
   /** The rows go within six ttls, and then the requests end. */

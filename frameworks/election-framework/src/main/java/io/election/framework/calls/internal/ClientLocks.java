@@ -11,6 +11,7 @@ import io.election.member.metrics.internal.LockMeters;
 import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LockRequest;
+import io.election.tasks.SetQueue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ public final class ClientLocks implements Locks {
   private final NameKinds kinds;
 
   private final LockMeters meters;
+  private final SetQueue sets = new SetQueue();
 
   /** The client of the latest start. It grants locks before and after the campaigns. */
   private volatile @Nullable Supplier<LeaseControl> client;
@@ -90,6 +92,11 @@ public final class ClientLocks implements Locks {
   /** Returns whether the application has neither started nor begun to stop. */
   public boolean awaitsStart() {
     return client == null && !isStopping;
+  }
+
+  @Override
+  public SetQueue sets() {
+    return sets;
   }
 
   @Override

@@ -140,6 +140,7 @@ public final class LockGuard extends GuardedMethod {
         asked,
         description,
         AsyncCall.waitOf(description, stated),
+        locks.sets(),
         (each, left) -> locks.request(each, description, left, isSkipped, context));
   }
 

@@ -1,6 +1,7 @@
 package io.election.framework.calls.internal;
 
 import io.election.tasks.LockRequest;
+import io.election.tasks.SetQueue;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -23,4 +24,7 @@ public interface Locks {
       @Nullable Duration wait,
       boolean allowsSkip,
       @Nullable Object context);
+
+  /** Returns the queue that all calls of several keys share. */
+  SetQueue sets();
 }

@@ -11,6 +11,7 @@ import io.election.framework.calls.internal.Locks;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LockRequest;
+import io.election.tasks.SetQueue;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class FakeLocks implements Locks {
 
   private final NameKinds kinds;
   private final Supplier<Engine> engine;
+  private final SetQueue sets = new SetQueue();
   private final Map<String, SteeredLock> names = new ConcurrentHashMap<>();
   private final Map<String, Election> locks = new ConcurrentHashMap<>();
 
@@ -67,6 +69,11 @@ public final class FakeLocks implements Locks {
   /** Returns whether a fake decides about this name. */
   public boolean steers(String name) {
     return names.containsKey(name);
+  }
+
+  @Override
+  public SetQueue sets() {
+    return sets;
   }
 
   @Override
