@@ -66,8 +66,12 @@ final class Writes {
   void beforeFlush() {
     List<Object> written = new ArrayList<>();
     for (Map.Entry<Object, EntityEntry> each : context.reentrantSafeEntityEntries()) {
-      if (isWritten(each.getKey(), each.getValue()) && call.own.add(each.getValue())) {
+      if (isWritten(each.getKey(), each.getValue())) {
         written.add(each.getKey());
+        // An entity that only looks dirty is read again before its first real change is written.
+        if (isChanged(each.getKey(), each.getValue())) {
+          call.own.add(each.getValue());
+        }
       }
     }
     if (!written.isEmpty()) {
