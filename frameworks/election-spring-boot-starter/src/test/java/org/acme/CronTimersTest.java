@@ -337,14 +337,14 @@ class CronTimersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"once", "annotated", "future", "async", "onExecutor"})
-  void lateTimerRepeatsNoFiring(String method, CapturedOutput output) {
+  void lateTimerRepeatsNoFiring(String method) {
     for (int firing = 0; firing < 5; firing++) {
       due = due.plusSeconds(3600);
       fire(method, early, late);
     }
 
     assertThat(SENT).hasSize(5);
-    assertThat(warnings(output)).isEmpty();
+    assertThat(log.told()).noneMatch(line -> line.contains("each replica"));
   }
 
   @ParameterizedTest
