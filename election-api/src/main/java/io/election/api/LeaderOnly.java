@@ -76,9 +76,10 @@ public @interface LeaderOnly {
     /** Fails with {@link NotLeaderException}. */
     THROW,
     /**
-     * The default. It acts like {@link #THROW} while an HTTP request is dispatched, and otherwise
-     * like {@link #SKIP}. The build or the start refuses it, except on a scheduled or timeout
-     * method, a message consumer, an event listener or an observer.
+     * The default. It acts like {@link #THROW} while an HTTP request is dispatched, or a listener
+     * handles a message that no other replica gets. Otherwise it acts like {@link #SKIP}. The build
+     * or the start refuses it, except on a scheduled or timeout method, a message consumer, and an
+     * event listener or observer that can throw to the event's publisher.
      *
      * @since 3.0
      */

@@ -1,14 +1,19 @@
 package org.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.NotLeaderException;
 import io.election.api.ReceivesBroadcast;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.ObservesAsync;
+import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -181,13 +186,6 @@ class ConsumersTest {
   }
 
   static class UnguardedOfChannels extends Writing {
-    @Inject Event<Sale> sales;
-
-    @Incoming("sales")
-    void forwarding(Sale sale) {
-      sales.fire(sale);
-    }
-
     @Incoming("orders")
     void shared(String text) {
       ledger.write("entry");
@@ -212,11 +210,69 @@ class ConsumersTest {
                 List.of(Ledger.class, UnguardedOfQueue.class, UnguardedOfChannels.class),
                 "mp.messaging.incoming.rates.connector=smallrye-in-memory"))
         .contains(
-            "UnguardedOfQueue.onMessage() would lose",
-            "shared() would lose",
-            "Ledger.write()",
-            "forwarding() would lose",
-            "Ledger.book()")
+            "UnguardedOfQueue.onMessage() would lose", "shared() would lose", "Ledger.write()")
         .doesNotContain("declared()", "recognized()");
+  }
+
+  @MessageDriven
+  static class Forwarding implements MessageListener {
+    @Inject Event<Sale> sales;
+
+    @Override
+    public void onMessage(Message message) {
+      sell();
+    }
+
+    public void sell() {
+      sales.fire(new Sale());
+    }
+  }
+
+  static class ForwardingOfChannels {
+    @Inject Event<Sale> sales;
+
+    @Incoming("sales")
+    void shared(Sale sale) {
+      sales.fire(sale);
+    }
+
+    @Incoming("rates")
+    void copy(Sale sale) {
+      sales.fire(sale);
+    }
+  }
+
+  @Test
+  void followerThrowsWhileItHandlesAMessageThatNoOtherReplicaGets() {
+    var container =
+        deployments.startWithFakes(
+            List.of(Ledger.class, Forwarding.class, ForwardingOfChannels.class),
+            "mp.messaging.incoming.rates.connector=smallrye-in-memory");
+    Forwarding driven = container.select(Forwarding.class).get();
+    ForwardingOfChannels channels = container.select(ForwardingOfChannels.class).get();
+
+    assertThatThrownBy(() -> driven.onMessage(null)).isInstanceOf(NotLeaderException.class);
+    assertThatThrownBy(() -> channels.shared(new Sale())).isInstanceOf(NotLeaderException.class);
+    assertThatNoException().isThrownBy(driven::sell);
+    assertThatNoException().isThrownBy(() -> channels.copy(new Sale()));
+  }
+
+  @LeaderOnly
+  static class Observers {
+    void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) Sale sale) {}
+
+    void asynchronous(@ObservesAsync Sale sale) {}
+
+    void atOnce(@Observes Sale sale) {}
+
+    @LeaderOnly(onFollower = OnFollower.SKIP)
+    void stated(@ObservesAsync Sale sale) {}
+  }
+
+  @Test
+  void observerThatCannotThrowToItsPublisherMustStateItsAnswer() {
+    assertThat(deployments.refusal(List.of(Observers.class)))
+        .contains("committed()", "asynchronous()", "@Exclusive if any replica")
+        .doesNotContain("atOnce()", "stated()");
   }
 }

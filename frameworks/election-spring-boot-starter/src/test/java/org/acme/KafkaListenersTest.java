@@ -38,6 +38,7 @@ import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.MessageListener;
@@ -269,6 +270,32 @@ class KafkaListenersTest {
         .singleElement()
         .asString()
         .contains("OnMethod", "group.instance.id");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void followerThrowsForARecordButNotForAnIdleEvent(boolean isBatch) {
+    var context = contexts.start(with(Attempts.class));
+    Attempts attempts = context.getBean(Attempts.class);
+    MessageListener<String, String> single = _ -> attempts.publish("record");
+    BatchMessageListener<String, String> batch = _ -> attempts.publish("record");
+    var container =
+        context
+            .getBean(Topic.class)
+            .kafkaListenerContainerFactory("client.id=late", false)
+            .createContainer("orders");
+    container.getContainerProperties().setGroupId("shop");
+    container.getContainerProperties().setIdleEventInterval(1L);
+    container.setupMessageListener(isBatch ? batch : single);
+    container.setApplicationEventPublisher(
+        event -> attempts.publish(event.getClass().getSimpleName()));
+    container.start();
+    try {
+      assertThat(attempts.of("record")).isEqualTo(Attempts.Outcome.REFUSED);
+      assertThat(attempts.of("ListenerContainerIdleEvent")).isEqualTo(Attempts.Outcome.RETURNED);
+    } finally {
+      container.stop();
+    }
   }
 
   private static List<Class<?>> with(Class<?> listener) {

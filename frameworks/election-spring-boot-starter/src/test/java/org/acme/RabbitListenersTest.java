@@ -314,6 +314,32 @@ class RabbitListenersTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void followerThrowsForAMessageButNotForAnIdleEvent(boolean isDirect) throws Exception {
+    var context = contexts.start(with(Attempts.class));
+    Attempts attempts = context.getBean(Attempts.class);
+    Broker broker = context.getBean(Broker.class);
+    var container =
+        broker
+            .rabbitListenerContainerFactory(isDirect, AcknowledgeMode.AUTO)
+            .createListenerContainer();
+    container.setQueueNames("orders");
+    container.setIdleEventInterval(10);
+    container.setMessageListener(_ -> attempts.publish("message"));
+    container.setApplicationEventPublisher(
+        event -> attempts.publish(event.getClass().getSimpleName()));
+    container.afterPropertiesSet();
+    container.start();
+    try {
+      broker.deliver(1);
+      assertThat(attempts.of("message")).isEqualTo(Attempts.Outcome.REFUSED);
+      assertThat(attempts.of("ListenerContainerIdleEvent")).isEqualTo(Attempts.Outcome.RETURNED);
+    } finally {
+      container.destroy();
+    }
+  }
+
   private static List<Class<?>> with(Class<?> listener) {
     return List.of(Contexts.Fake.class, Broker.class, listener);
   }

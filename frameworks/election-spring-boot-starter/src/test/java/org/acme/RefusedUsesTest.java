@@ -31,7 +31,9 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.ApplicationObjectSupport;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.core.annotation.AliasFor;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -391,9 +393,40 @@ class RefusedUsesTest {
     @LeaderOnly
     public void onApplicationEvent(PayloadApplicationEvent<?> event) {}
 
+    @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+    @LeaderOnly
+    void beforeCommit(String event) {}
+
+    @InPhase(phase = TransactionPhase.BEFORE_COMMIT)
+    @LeaderOnly
+    void composed(String event) {}
+
+    @TransactionalEventListener
+    @LeaderOnly(onFollower = OnFollower.SKIP)
+    void afterCommit(String event) {}
+  }
+
+  @TransactionalEventListener
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface InPhase {
+    @AliasFor(annotation = TransactionalEventListener.class)
+    TransactionPhase phase() default TransactionPhase.AFTER_COMMIT;
+  }
+
+  static class TooLate {
     @TransactionalEventListener
     @LeaderOnly
-    void afterCommit(String event) {}
+    void committed(String event) {}
+
+    @InPhase
+    @LeaderOnly
+    void composed(String event) {}
+  }
+
+  @Test
+  void listenerAfterTheCommitMustStateItsAnswer() {
+    assertThat(contexts.refusal(List.of(Contexts.Fake.class, TooLate.class)))
+        .contains("committed()", "composed()", "@Exclusive if any replica", "onFollower = SKIP");
   }
 
   @Test
@@ -419,7 +452,11 @@ class RefusedUsesTest {
         .satisfiesExactlyInAnyOrder(
             line -> assertThat(line).contains("Two.first()", "private"),
             line -> assertThat(line).contains("Two.second()", "static"),
-            line -> assertThat(line).contains("SelfCall.work()", "annotate the caller"),
+            line ->
+                assertThat(line)
+                    .contains(
+                        "SelfCall.work()",
+                        "move the method to another bean, or annotate the caller unless"),
             line -> assertThat(line).contains("MissingKey.work()", "is not set"));
   }
 

@@ -2,6 +2,7 @@ package org.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Election;
 import io.election.api.Exclusive;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
@@ -85,17 +86,17 @@ class UnguardedListenersTest extends ListenerTestBase {
     @Autowired Ledger ledger;
     @Autowired ApplicationEventPublisher events;
 
-    void file(String text) {
-      ledger.write(text);
+    @Autowired Election election;
+
+    void fileOnLeader(String text) {
+      if (election.isLeader()) {
+        ledger.write(text);
+      }
     }
 
     @Exclusive("office")
     void fileUnderLock(String text) {
       ledger.write(text);
-    }
-
-    void sell(String item) {
-      events.publishEvent(new Sale(item));
     }
 
     void show(String item) {
@@ -106,7 +107,6 @@ class UnguardedListenersTest extends ListenerTestBase {
   static class Wrong implements MessageListener {
     @Autowired Ledger ledger;
     @Autowired @Lazy Store<String> store;
-    @Autowired Office office;
 
     @Bean
     static DefaultMessageListenerContainer own(Wrong bean, @Value("${queue}") String queue) {
@@ -130,16 +130,6 @@ class UnguardedListenersTest extends ListenerTestBase {
 
     private void write(String text) {
       Stream.of(text).forEach(each -> ledger.write(each.strip()));
-    }
-
-    @SqsListener
-    void throughOtherBean(String text) {
-      office.file(text);
-    }
-
-    @SqsListener
-    void throughEvent(String text) {
-      office.sell(text);
     }
 
     @SqsListener
@@ -182,7 +172,12 @@ class UnguardedListenersTest extends ListenerTestBase {
       ledger.locked();
       other.run();
       office.fileUnderLock(text);
-      office.show(text);
+      office.fileOnLeader(text);
+    }
+
+    @SqsListener
+    void publishesAnotherEvent(Sale sale) {
+      office.show(sale.item());
     }
 
     @JmsListener(destination = "${queue}")
@@ -213,14 +208,14 @@ class UnguardedListenersTest extends ListenerTestBase {
 
     assertThat(REFUSED.matcher(refusal).results().map(found -> found.group(1)))
         .containsExactlyInAnyOrder(
-            "direct",
-            "throughOwnMethod",
-            "throughOtherBean",
-            "throughEvent",
-            "byReference",
-            "onMessage",
-            "handleMessage");
-    assertThat(refusal).contains("Ledger.write()", "Archive.keep()", "onFollower = SKIP");
+            "direct", "throughOwnMethod", "byReference", "onMessage", "handleMessage");
+    assertThat(refusal)
+        .contains(
+            "Ledger.write()",
+            "Archive.keep()",
+            "on write(), replace",
+            "onFollower = THROW",
+            "onFollower = SKIP");
   }
 
   @Test

@@ -114,7 +114,7 @@ final class CdiApplication {
   /** Returns one line for each use that is refused. */
   RefusedMethods refusals() {
     RefusedMethods problems = new RefusedMethods();
-    found.problems(keys, this::expandedIfUsable).forEach(problems::add);
+    found.problems(keys, this::expandedIfUsable, application.deliveries()).forEach(problems::add);
     for (Map.Entry<String, String> name : found.names().entrySet()) {
       try {
         addUses(name.getKey());

@@ -11,6 +11,7 @@ import io.election.framework.Candidacy;
 import io.election.framework.calls.ListenerCalls;
 import io.election.framework.calls.ListenerCalls.Callee;
 import io.election.framework.calls.MessageRules;
+import io.election.framework.calls.internal.Deliveries;
 import io.election.member.keys.KeySource;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AnnotatedField;
@@ -203,7 +204,8 @@ final class Discovery {
     return Optional.ofNullable(views.get(type));
   }
 
-  synchronized List<String> problems(KeySource keys, UnaryOperator<String> expanded) {
+  synchronized List<String> problems(
+      KeySource keys, UnaryOperator<String> expanded, Deliveries deliveries) {
     for (AnnotatedType<?> type : guardedTypes) {
       List<GuardedUse> ofClass = uses.getOrDefault(type.getJavaClass(), List.of());
       problems.addAll(CdiRules.selfCalls(type, ofClass, expanded));
@@ -225,9 +227,9 @@ final class Discovery {
             .flatMap(List::stream)
             .map(use -> Callee.of(use.bean(), use.method(), use.onFollower()))
             .toList();
-    problems.addAll(
-        MessageRules.skippedCalls(
-            new ListenerCalls(guarded, classes.keySet()), classes.keySet(), keys::rawValue));
+    ListenerCalls calls = new ListenerCalls(guarded);
+    problems.addAll(MessageRules.skippedCalls(calls, classes.keySet(), keys::rawValue));
+    MessageRules.noteListeners(calls, classes.keySet(), keys::rawValue, deliveries::add);
     return List.copyOf(problems);
   }
 

@@ -10,6 +10,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.internal.ClientLocks;
+import io.election.framework.calls.internal.Deliveries;
 import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.JobTurns;
@@ -70,6 +71,7 @@ public final class ApplicationElections {
   private final FakeLocks fakes;
   private final ClientLocks locks;
   private final NameKinds kinds = new NameKinds();
+  private final Deliveries deliveries = new Deliveries();
   private final WeakValues<Election> lasting = new WeakValues<>();
 
   /** Keeps those that stand in annotations. One that only jobs in code have used may be freed. */
@@ -126,6 +128,11 @@ public final class ApplicationElections {
   /** Returns the uses of names. A framework adds a lock before it asks for that election. */
   public NameKinds kinds() {
     return kinds;
+  }
+
+  /** Returns the place where the start notes the message listeners. */
+  public Deliveries deliveries() {
+    return deliveries;
   }
 
   /**
@@ -335,7 +342,8 @@ public final class ApplicationElections {
           election,
           locks::absence,
           fence,
-          new JobTurns(locks, this::container, this::isOrdinaryTest));
+          new JobTurns(locks, this::container, this::isOrdinaryTest),
+          deliveries);
     }
     return new LockGuard(
         method, election, locks::absence, fence, fakes.steers(name) ? fakes : locks);

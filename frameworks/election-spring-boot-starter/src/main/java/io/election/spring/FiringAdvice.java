@@ -212,7 +212,7 @@ final class FiringAdvice implements MethodInterceptor {
       return LeaderOnlyAdvisor.proceed(call);
     }
     if (async != null && describe(use).isAsync()) {
-      advisor.guard(use).checkRequest();
+      advisor.guard(use).checkBeforeHandOff();
     }
     AsyncCall part =
         async != null

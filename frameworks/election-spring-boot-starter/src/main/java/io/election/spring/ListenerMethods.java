@@ -26,6 +26,7 @@ final class ListenerMethods {
       Pattern.compile("ServiceActivator|Transformer|Filter|Router|Splitter|Aggregator");
   private static final String MESSAGE_HANDLER = "org.springframework.messaging.MessageHandler";
   private static final String CONSUMER = "java.util.function.Consumer";
+  private static final String FUNCTION = "java.util.function.Function";
   private static final String BINDINGS = "BindableFunctionProxyFactory";
 
   private ListenerMethods() {}
@@ -95,6 +96,13 @@ final class ListenerMethods {
     return List.of(functions.split("[;|,\\s]+")).contains(name)
         && has(context, BINDINGS)
         && !new Broadcasts(context).isAnonymousBinding(name);
+  }
+
+  /** Returns whether Spring Cloud Stream gives this function a subscription of its own. */
+  static boolean hasAnonymousBinding(BeanMethod use, String name, ApplicationContext context) {
+    return (overrides(use, CONSUMER, "accept") || overrides(use, FUNCTION, "apply"))
+        && has(context, BINDINGS)
+        && new Broadcasts(context).isAnonymousBinding(name);
   }
 
   private static boolean overrides(BeanMethod use, String type, String method) {

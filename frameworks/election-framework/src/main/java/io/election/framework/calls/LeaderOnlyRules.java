@@ -209,7 +209,19 @@ public final class LeaderOnlyRules {
     }
     return onFollower != OnFollower.THROW && !canBeSkipped(method)
         ? Optional.of(cannotBeSkipped(name, method.getGenericReturnType().getTypeName()))
-        : problemOfLazyResult(bean, method);
+        : problemOfLazyResult(bean, method)
+            .or(() -> problemOfLateListener(bean, method, onFollower));
+  }
+
+  /** Refuses the default on an event listener that cannot throw to the event's publisher. */
+  public Optional<String> problemOfLateListener(
+      Class<?> bean, Method method, OnFollower onFollower) {
+    return onFollower == OnFollower.UNSTATED && FrameworkMethods.isLateListener(bean, method)
+        ? Optional.of(
+            refusal(
+                describe(bean, method),
+                "a follower would drop its event, and no exception would reach the publisher; make it @Exclusive if any replica may publish the event, or write onFollower = SKIP if only the leader or each replica does"))
+        : Optional.empty();
   }
 
   /**

@@ -9,7 +9,6 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,9 +28,9 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds an unguarded listener's call of a method that a follower skips, after which the broker
- * would count the message as handled. It reads the listener, the methods of unguarded beans that it
- * calls, and their lambdas and anonymous classes. An event that this code makes and publishes
- * counts as a call of its observers. A written {@code SKIP} is accepted.
+ * would count the message as handled. It reads the listener's own code: the method, those of its
+ * class that it calls, and their lambdas and anonymous classes. A written {@code SKIP} is accepted.
+ * Which other code a listener reaches shows only at run time, where such a call throws.
  */
 public final class ListenerCalls {
 
@@ -52,30 +51,14 @@ public final class ListenerCalls {
     }
   }
 
-  private record Call(String owner, String name, String descriptor, boolean isVirtual) {
-
-    boolean publishes() {
-      return name.equals("publishEvent")
-          || (owner.equals("jakarta/enterprise/event/Event") && name.startsWith("fire"));
-    }
-
-    Type result() {
-      return name.equals("<init>") ? Type.getObjectType(owner) : Type.getReturnType(descriptor);
-    }
-  }
-
-  /** A call in the code of a bean class. */
-  private record Step(Class<?> bean, Call call) {}
+  private record Call(String owner, String name, String descriptor, boolean isVirtual) {}
 
   private final List<Callee> guarded;
-  private final Collection<Class<?>> beans;
-  private final Map<String, List<Class<?>>> beansByType = new HashMap<>();
   private final Map<String, Optional<ClassNode>> files = new HashMap<>();
 
-  /** Takes the guarded methods and the classes of all beans. */
-  public ListenerCalls(List<Callee> guarded, Collection<Class<?>> beans) {
+  /** Takes the guarded methods of all beans. */
+  public ListenerCalls(List<Callee> guarded) {
     this.guarded = List.copyOf(guarded);
-    this.beans = List.copyOf(beans);
   }
 
   /** Returns false if no listener can have such a call. */
@@ -88,66 +71,36 @@ public final class ListenerCalls {
     Call entry = new Call(name(bean), listener.getName(), Type.getMethodDescriptor(listener), true);
     List<Callee> reached = new ArrayList<>();
     if (callees(bean, entry).isEmpty()) {
-      Set<Step> steps = new HashSet<>();
-      follow(bean, entry, steps, reached);
-      reached.addAll(observers(listener, steps.stream().map(Step::call).toList()));
+      follow(bean, entry, new HashSet<>(), reached);
     }
     return reached.stream()
         .filter(Callee::skips)
         .findFirst()
-        .map(
-            callee ->
-                LeaderOnlyRules.describe(bean, listener)
-                    + " would lose its messages on followers, because it calls "
-                    + LeaderOnlyRules.describe(callee.bean(), callee.method())
-                    + ", which they skip; make that method @Exclusive, or write its onFollower = SKIP if the skip is intended, or let only the leader consume (in Spring with a @LeaderOnly listener, otherwise inside Election.runAsLeader), or add @ReceivesBroadcast to the listener if each replica gets its own copy");
+        .map(callee -> refusal(LeaderOnlyRules.describe(bean, listener), callee));
   }
 
-  private void follow(Class<?> bean, Call call, Set<Step> seen, List<Callee> reached) {
-    if (!seen.add(new Step(bean, call))) {
+  private static String refusal(String listener, Callee callee) {
+    return listener
+        + " would lose its messages on followers, because it calls "
+        + LeaderOnlyRules.describe(callee.bean(), callee.method())
+        + ", which they skip; on "
+        + callee.method().getName()
+        + "(), replace @LeaderOnly with @Exclusive, or write onFollower = THROW if a failed message is delivered again, or onFollower = SKIP if the skip is intended; or change the listener: let only the leader consume (in Spring with @LeaderOnly, otherwise inside Election.runAsLeader), or add @ReceivesBroadcast if each replica gets its own copy";
+  }
+
+  private void follow(Class<?> bean, Call call, Set<Call> seen, List<Callee> reached) {
+    if (!seen.add(call)) {
       return;
     }
     List<Callee> callees = callees(bean, call);
     reached.addAll(callees);
-    if (!callees.isEmpty()) {
-      return;
+    if (callees.isEmpty()) {
+      ownCode(bean, call)
+          .flatMap(code -> Stream.of(code.instructions.toArray()))
+          .flatMap(ListenerCalls::calls)
+          .toList()
+          .forEach(next -> follow(bean, next, seen, reached));
     }
-    List<MethodNode> own = ownCode(bean, call).toList();
-    own.stream()
-        .flatMap(code -> Stream.of(code.instructions.toArray()))
-        .flatMap(ListenerCalls::calls)
-        .toList()
-        .forEach(next -> follow(bean, next, seen, reached));
-    if (own.isEmpty() && call.isVirtual()) {
-      beansOf(call.owner()).forEach(other -> follow(other, call, seen, reached));
-    }
-  }
-
-  private List<Class<?>> beansOf(String owner) {
-    if (beansByType.isEmpty()) {
-      for (Class<?> bean : beans) {
-        MessageRules.supertypes(bean)
-            .filter(type -> !isGeneral(type))
-            .forEach(
-                type -> beansByType.computeIfAbsent(name(type), _ -> new ArrayList<>()).add(bean));
-      }
-    }
-    return beansByType.getOrDefault(owner, List.of());
-  }
-
-  /** If the calls publish events, returns the observers of the message and of what they make. */
-  private List<Callee> observers(Method listener, List<Call> calls) {
-    if (calls.stream().noneMatch(Call::publishes)) {
-      return List.of();
-    }
-    Set<Type> events = new HashSet<>(List.of(Type.getArgumentTypes(listener)));
-    calls.forEach(call -> events.add(call.result()));
-    return guarded.stream()
-        .filter(
-            callee ->
-                FrameworkMethods.events(callee.bean(), callee.method())
-                    .anyMatch(event -> !isGeneral(event) && events.contains(Type.getType(event))))
-        .toList();
   }
 
   private static Stream<Call> calls(AbstractInsnNode instruction) {
@@ -174,7 +127,7 @@ public final class ListenerCalls {
         : Stream.empty();
   }
 
-  /** Returns the code that a call runs, if it belongs to the bean's class. */
+  /** Returns the code that a call runs, if it belongs to the listener's class. */
   private Stream<MethodNode> ownCode(Class<?> bean, Call call) {
     List<Class<?>> types = MessageRules.supertypes(bean).filter(type -> !isGeneral(type)).toList();
     Optional<Class<?>> owner =
@@ -200,7 +153,7 @@ public final class ListenerCalls {
         .filter(code -> code.name.equals(call.name()) && code.desc.equals(call.descriptor()));
   }
 
-  /** A call that names one of the caller's own classes goes to no other bean. */
+  /** A call that names one of the listener's own classes goes to no other bean. */
   private List<Callee> callees(Class<?> bean, Call call) {
     boolean isOwn =
         MessageRules.supertypes(bean)

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -118,18 +119,48 @@ public final class MessageRules {
       ListenerCalls calls, Collection<Class<?>> beans, Function<String, @Nullable String> keys) {
     List<String> problems = new ArrayList<>();
     for (Class<?> bean : calls.arePossible() ? beans : List.<Class<?>>of()) {
-      supertypes(bean)
-          .filter(type -> type != Object.class)
-          .flatMap(MessageRules::members)
-          .filter(Method.class::isInstance)
-          .map(Method.class::cast)
-          .filter(method -> !method.isSynthetic() && mayBeCalled(bean, method))
+      methods(bean)
           .filter(method -> competes(bean, method, beans, keys))
           .flatMap(method -> calls.problem(bean, method).stream())
           .distinct()
           .forEach(problems::add);
     }
     return problems;
+  }
+
+  /** Notes the consumers there that compete for their messages, and the declared broadcasts. */
+  public static void noteListeners(
+      ListenerCalls calls,
+      Collection<Class<?>> beans,
+      Function<String, @Nullable String> keys,
+      BiConsumer<String, Boolean> deliveries) {
+    for (Class<?> bean : calls.arePossible() ? beans : List.<Class<?>>of()) {
+      for (Method method : methods(bean).toList()) {
+        boolean competes = competes(bean, method, beans, keys);
+        if (competes || receivesBroadcast(bean, method)) {
+          deliveries.accept(frameOf(method), competes);
+        }
+      }
+    }
+  }
+
+  /** Names a listener as its frame does. A build can pass this text to the application. */
+  public static String frameOf(Method listener) {
+    return listener.getDeclaringClass().getName() + "#" + listener.getName();
+  }
+
+  private static Stream<Method> methods(Class<?> bean) {
+    return supertypes(bean)
+        .filter(type -> type != Object.class)
+        .flatMap(MessageRules::members)
+        .filter(Method.class::isInstance)
+        .map(Method.class::cast)
+        .filter(method -> !method.isSynthetic() && mayBeCalled(bean, method));
+  }
+
+  private static boolean receivesBroadcast(Class<?> bean, Method method) {
+    return method.isAnnotationPresent(ReceivesBroadcast.class)
+        || bean.isAnnotationPresent(ReceivesBroadcast.class);
   }
 
   /** A resource adapter calls only public methods. */
@@ -144,8 +175,7 @@ public final class MessageRules {
       Method method,
       Collection<Class<?>> beans,
       Function<String, @Nullable String> keys) {
-    if (method.isAnnotationPresent(ReceivesBroadcast.class)
-        || bean.isAnnotationPresent(ReceivesBroadcast.class)) {
+    if (receivesBroadcast(bean, method)) {
       return false;
     }
     return isMessageDriven(bean)
@@ -274,9 +304,11 @@ public final class MessageRules {
         .filter(each -> each.annotationType().getName().equals(type));
   }
 
-  private static Stream<Object> value(Annotation annotation, String member) {
+  static Stream<Object> value(Annotation annotation, String member) {
     try {
-      return Stream.of(annotation.annotationType().getMethod(member).invoke(annotation));
+      Method element = annotation.annotationType().getMethod(member);
+      // An annotation of the application need not be public.
+      return element.trySetAccessible() ? Stream.of(element.invoke(annotation)) : Stream.empty();
     } catch (ReflectiveOperationException absent) {
       return Stream.empty();
     }

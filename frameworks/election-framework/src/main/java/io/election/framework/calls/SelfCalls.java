@@ -278,8 +278,10 @@ public final class SelfCalls {
           caller
               + " calls it on the same object, past the proxy, so it would run "
               + (use.isExclusive() ? "without the lock; " : "on every replica; ")
-              + (ofEntry == null ? "annotate the caller" : "give the caller the same name")
-              + ", or move the method to another bean");
+              + "move the method to another bean, or "
+              + (ofEntry == null
+                  ? "annotate the caller unless it runs at the start or stop"
+                  : "give the caller the same name"));
     } else if (call.isDeferred() && use.isExclusive()) {
       report(
           use,

@@ -11,6 +11,8 @@ import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
 import jakarta.enterprise.inject.build.compatible.spi.Registration;
+import jakarta.enterprise.inject.build.compatible.spi.Synthesis;
+import jakarta.enterprise.inject.build.compatible.spi.SyntheticComponents;
 import jakarta.enterprise.inject.build.compatible.spi.Validation;
 import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Annotation;
@@ -85,6 +87,24 @@ public class ConsumerValidation implements BuildCompatibleExtension {
     return ConfigProvider.getConfig().getConfigValue(key).getRawValue();
   }
 
+  /** Passes the listeners to the application, which may lack their annotations and raw keys. */
+  @Synthesis
+  public void addListeners(SyntheticComponents components) {
+    List<String> competing = new ArrayList<>();
+    List<String> broadcasts = new ArrayList<>();
+    MessageRules.noteListeners(
+        new ListenerCalls(callees()),
+        guarded.keySet(),
+        ConsumerValidation::written,
+        (listener, competes) -> (competes ? competing : broadcasts).add(listener));
+    components
+        .addBean(FoundListeners.class)
+        .type(FoundListeners.class)
+        .withParam(FoundListeners.COMPETING, competing.toArray(String[]::new))
+        .withParam(FoundListeners.BROADCASTS, broadcasts.toArray(String[]::new))
+        .createWith(FoundListeners.Creator.class);
+  }
+
   /** Reports each refused method. */
   @Validation
   public void validate(Messages messages) {
@@ -94,9 +114,7 @@ public class ConsumerValidation implements BuildCompatibleExtension {
                 (method, guard) -> problem(bean, method, guard).ifPresent(messages::error)));
     guarded.forEach((bean, methods) -> problems(bean, methods).forEach(messages::error));
     MessageRules.skippedCalls(
-            new ListenerCalls(callees(), guarded.keySet()),
-            guarded.keySet(),
-            ConsumerValidation::written)
+            new ListenerCalls(callees()), guarded.keySet(), ConsumerValidation::written)
         .forEach(messages::error);
   }
 
@@ -147,6 +165,7 @@ public class ConsumerValidation implements BuildCompatibleExtension {
                     ? MessageRules.problem(
                         bean, method, guarded.keySet(), ConsumerValidation::written)
                     : Optional.empty())
+        .or(() -> BuildRules.GUARDED.problemOfLateListener(bean, method, guard.onFollower()))
         .or(() -> problemOfDefault(bean, method, guard));
   }
 

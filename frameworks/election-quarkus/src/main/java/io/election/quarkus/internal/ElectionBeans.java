@@ -81,7 +81,8 @@ public class ElectionBeans {
       Instance<Elections> named,
       Instance<NameUses> nameUses,
       Instance<TestKit.Scheduler> fakeScheduler,
-      Instance<FenceRows> rows) {
+      Instance<FenceRows> rows,
+      Instance<FoundListeners> listeners) {
     this.application = new ApplicationElections(() -> description.get().otherWork(plainFirings));
     this.config = config;
     this.elections = elections;
@@ -89,6 +90,7 @@ public class ElectionBeans {
     this.fakeScheduler = fakeScheduler;
     application.fences().chooseRowsBy(() -> hasOwnElection() ? FenceRows.SHARED : rows.get());
     nameUses.forEach(this::addNames);
+    listeners.forEach(found -> found.addTo(application.deliveries()));
     // An election works as soon as it is injected, so the start may wait for whenLeader().
     application.start();
   }

@@ -93,15 +93,16 @@ public abstract sealed class GuardedMethod permits LeaderGuard, LockGuard {
   }
 
   /**
-   * Refuses a request before its call moves to an executor, where no failure would reach it.
+   * Refuses a request or a message before its call moves to an executor, where no failure would
+   * reach it.
    *
-   * @throws NotLeaderException if a follower would skip the call without being told to
+   * @throws NotLeaderException if a follower would drop the call without being told to
    */
-  public void checkRequest() {}
+  public void checkBeforeHandOff() {}
 
-  /** Returns whether a skip would drop the work of a request, which the method has not allowed. */
-  boolean dropsRequest() {
-    return false;
+  /** Returns the remedy if a skip would drop a request or a message, and is not stated. */
+  Optional<String> remedyOfDrop() {
+    return Optional.empty();
   }
 
   /**
@@ -166,12 +167,12 @@ public abstract sealed class GuardedMethod permits LeaderGuard, LockGuard {
     if (!isSkipped || !CallDenial.skips(call)) {
       return Optional.of(notLeader(call));
     }
-    return dropsRequest() ? Optional.of(ofRequest(notLeader(call))) : Optional.empty();
+    return remedyOfDrop().map(remedy -> withRemedy(notLeader(call), remedy));
   }
 
-  private static NotLeaderException ofRequest(NotLeaderException refusal) {
+  private static NotLeaderException withRemedy(NotLeaderException refusal, String remedy) {
     return new NotLeaderException(
-        refusal.getMessage() + "; send the request to the leader, or write onFollower = SKIP",
+        refusal.getMessage() + "; " + remedy + ", or write onFollower = SKIP",
         refusal.leader().orElse(null),
         refusal.reason());
   }

@@ -33,6 +33,7 @@ public final class LeaderGuard extends GuardedMethod {
   private final AtomicBoolean hasSkippedBesideRun;
   private final boolean isUnstated;
   private final BooleanSupplier isInRequest;
+  private final BooleanSupplier isInDelivery;
   private final JobTurns turns;
   private final Supplier<Optional<ScheduledJob>> job;
 
@@ -42,12 +43,14 @@ public final class LeaderGuard extends GuardedMethod {
       Election election,
       Supplier<Optional<Reason>> absence,
       @Nullable Around around,
-      JobTurns turns) {
+      JobTurns turns,
+      Deliveries deliveries) {
     super(declared, election, absence, around);
     this.hasSkipped = new AtomicBoolean();
     this.hasSkippedBesideRun = new AtomicBoolean();
     this.isUnstated = declared.onFollower() == OnFollower.UNSTATED;
     this.isInRequest = () -> false;
+    this.isInDelivery = () -> deliveries.needs(declared.method());
     this.turns = turns;
     this.job = Optional::empty;
   }
@@ -59,6 +62,7 @@ public final class LeaderGuard extends GuardedMethod {
     this.hasSkippedBesideRun = same.hasSkippedBesideRun;
     this.isUnstated = same.isUnstated;
     this.isInRequest = isInRequest;
+    this.isInDelivery = same.isInDelivery;
     this.turns = same.turns;
     this.job = job;
   }
@@ -73,9 +77,14 @@ public final class LeaderGuard extends GuardedMethod {
     return new LeaderGuard(this, job, isInRequest);
   }
 
+  /**
+   * A stated {@code THROW} fails a future by itself. Other callers than requests and messages get
+   * no exception, which would end a follower's start or an executor's repeated task.
+   */
   @Override
-  public void checkRequest() {
-    if (isUnstated && !election.isLeader() && dropsRequest()) {
+  public void checkBeforeHandOff() {
+    boolean isSilent = isUnstated || (!isSkipped && returned == void.class);
+    if (isSilent && !election.isLeader() && remedyOfDispatch().isPresent()) {
       awaitFirstDecision();
       GuardedCall call = begin();
       NotLeaderException refusal = call.leads() ? null : refusal(call).orElse(null);
@@ -87,8 +96,18 @@ public final class LeaderGuard extends GuardedMethod {
   }
 
   @Override
-  boolean dropsRequest() {
-    return isUnstated && (isInRequest.getAsBoolean() || HttpRequests.isOnThisThread());
+  Optional<String> remedyOfDrop() {
+    return isUnstated ? remedyOfDispatch() : Optional.empty();
+  }
+
+  private Optional<String> remedyOfDispatch() {
+    if (isInRequest.getAsBoolean() || HttpRequests.isOnThisThread()) {
+      return Optional.of("send the request to the leader");
+    }
+    return isInDelivery.getAsBoolean()
+        ? Optional.of(
+            "a skip would lose the message, so let only the leader consume, or make the method @Exclusive")
+        : Optional.empty();
   }
 
   @Override
@@ -144,7 +163,7 @@ public final class LeaderGuard extends GuardedMethod {
 
   private GuardedCall begin() {
     GuardedCall call = GuardedCall.begin(election, description);
-    if (!call.leads() && isSkipped && CallDenial.skips(call) && !dropsRequest()) {
+    if (!call.leads() && isSkipped && CallDenial.skips(call) && remedyOfDrop().isEmpty()) {
       logSkip();
     }
     return call;

@@ -9,6 +9,7 @@ import io.election.api.ReceivesBroadcast;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
 import io.quarkus.vertx.ConsumeEvent;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -25,7 +26,7 @@ class ConsumerRefusalTest {
 
   private static final Pattern REFUSED =
       Pattern.compile(
-          "(\\w+)\\(\\) (cannot be @LeaderOnly: a follower would drop|would lose) its messages");
+          "(\\w+)\\(\\) (cannot be @LeaderOnly: a follower would drop|would lose) its (messages|event)");
 
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
@@ -43,7 +44,7 @@ class ConsumerRefusalTest {
                               .results()
                               .map(found -> found.group(1)))
                       .as(refusal.toString())
-                      .containsOnly("ofConnector", "ofCluster", "callsOther", "callsOwn"));
+                      .containsOnly("ofConnector", "ofCluster", "callsOther", "callsOwn", "later"));
 
   @Stereotype
   @LeaderOnly
@@ -61,6 +62,8 @@ class ConsumerRefusalTest {
 
     @ConsumeEvent("local")
     void localEvent(String text) {}
+
+    void later(@ObservesAsync String text) {}
 
     @Incoming("rates")
     void ofOwnGroup(String text) {}

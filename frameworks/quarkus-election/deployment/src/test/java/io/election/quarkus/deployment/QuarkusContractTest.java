@@ -1,6 +1,7 @@
 package io.election.quarkus.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderOnly;
@@ -17,9 +18,11 @@ import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
+import io.quarkus.vertx.ConsumeEvent;
 import io.restassured.RestAssured;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.Router;
+import io.vertx.mutiny.core.eventbus.EventBus;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
@@ -101,6 +104,7 @@ class QuarkusContractTest extends IntervalJobContract {
   public static class Caller {
     @Inject Work work;
     @Inject Event<ContractWork.Sale> sales;
+    @Inject EventBus bus;
 
     /** An observer has a request scope. An exception would fail the start of this follower. */
     void atStart(@Observes StartupEvent event) {
@@ -116,6 +120,18 @@ class QuarkusContractTest extends IntervalJobContract {
                 work.cron();
                 request.response().end();
               });
+    }
+
+    @ConsumeEvent(value = "shared", local = false, blocking = true)
+    String shared(String text) {
+      sales.fire(new ContractWork.Sale());
+      return text;
+    }
+
+    @ConsumeEvent(value = "local", blocking = true)
+    String local(String text) {
+      sales.fire(new ContractWork.Sale());
+      return text;
     }
 
     @GET
@@ -146,6 +162,16 @@ class QuarkusContractTest extends IntervalJobContract {
     public void optional() {
       work.plain();
     }
+  }
+
+  @Test
+  void followerRefusesAMessageThatNoOtherReplicaGets() {
+    bean(FakeElection.class).leaderIs(2);
+    EventBus bus = bean(Caller.class).bus;
+
+    assertThatThrownBy(() -> bus.requestAndAwait("shared", "sale"))
+        .hasMessageContaining("would lose the message");
+    assertThat(bus.<String>requestAndAwait("local", "sale").body()).isEqualTo("sale");
   }
 
   @Test
