@@ -6,7 +6,7 @@ import io.election.api.LeaderScheduler;
 import io.election.api.LockEach;
 import io.election.api.LockKey;
 import io.election.api.WaitAtMost;
-import io.election.benchmarks.Ledger;
+import io.election.benchmarks.Balances;
 import io.election.benchmarks.LockLoad;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
@@ -109,7 +109,7 @@ public record AnnotatedLocks(
 
   private void transfer(long from, long to, boolean locksRows) {
     try (Connection connection = database.getConnection()) {
-      Ledger.transfer(connection, from, to, locksRows);
+      Balances.transfer(connection, from, to, locksRows);
     } catch (SQLException failure) {
       throw new IllegalStateException(failure);
     }

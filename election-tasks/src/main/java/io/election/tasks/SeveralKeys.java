@@ -1,9 +1,9 @@
 package io.election.tasks;
 
 import io.election.api.NotLeaderException.Reason;
+import io.election.api.internal.WakeUps;
 import io.election.api.internal.keys.KeySets;
 import io.election.engine.loop.GrantedCall;
-import io.election.tasks.internal.WakeUps;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

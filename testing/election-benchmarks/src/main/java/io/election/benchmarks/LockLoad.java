@@ -82,7 +82,7 @@ public final class LockLoad {
     void callWithKeys(List<Long> keys, Runnable task);
 
     /**
-     * Commits a {@link Ledger#transfer} under both keys and a fence, with a wait of two minutes.
+     * Commits a {@link Balances#transfer} under both keys and a fence, with a wait of two minutes.
      */
     void transferWithKeys(long from, long to) throws SQLException;
 
@@ -321,8 +321,8 @@ public final class LockLoad {
         () -> {
           ThreadLocalRandom random = ThreadLocalRandom.current();
           do {
-            int from = random.nextInt(Ledger.ACCOUNTS);
-            int to = (from + random.nextInt(1, Ledger.ACCOUNTS)) % Ledger.ACCOUNTS;
+            int from = random.nextInt(Balances.ACCOUNTS);
+            int to = (from + random.nextInt(1, Balances.ACCOUNTS)) % Balances.ACCOUNTS;
             long began = System.nanoTime();
             try {
               transfer.commit(from, to);

@@ -66,7 +66,7 @@ final class LockLoadApplications {
     Path built = project.resolve("target").resolve(jar);
     if (!Files.exists(built)) {
       copy("main/java/io/election/benchmarks/LockLoad.java", project, "io/election/benchmarks");
-      copy("main/java/io/election/benchmarks/Ledger.java", project, "io/election/benchmarks");
+      copy("main/java/io/election/benchmarks/Balances.java", project, "io/election/benchmarks");
       copy("test/load/AnnotatedLocks.java", project, "org/acme");
       copy("test/load/" + main + ".java", project, "org/acme");
       OutsideBuild.writePom(project, pom, artifacts);

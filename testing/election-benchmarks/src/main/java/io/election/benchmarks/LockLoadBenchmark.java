@@ -233,10 +233,10 @@ final class LockLoadBenchmark {
     List<Double> rates = new ArrayList<>();
     for (String lock : List.of("rows", "keys")) {
       String command = "transfer-with-" + lock + " " + Callers.THREADS / count + " ";
-      Ledger.reset(url);
+      Balances.reset(url);
       long warmUps = calls(trial.askAll(command + Math.ceilDiv(seconds, 3)));
       List<Figures> answers = trial.measure(command + seconds);
-      Ledger.audit(url, warmUps + calls(answers));
+      Balances.audit(url, warmUps + calls(answers));
       rates.add(rate(answers));
       trial.report(
           Markdown.format(

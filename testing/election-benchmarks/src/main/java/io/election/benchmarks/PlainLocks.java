@@ -80,7 +80,7 @@ record PlainLocks(Elections elections, DataSource pool, JdbcFences fences)
           Fence fence = fences.raise(LeaderCall.current());
           try (Connection connection = pool.getConnection()) {
             connection.setAutoCommit(false);
-            Ledger.transfer(connection, from, to, false);
+            Balances.transfer(connection, from, to, false);
             fence.commit(connection);
           }
           return true;
@@ -91,7 +91,7 @@ record PlainLocks(Elections elections, DataSource pool, JdbcFences fences)
   public void transferWithRowLocks(long from, long to) throws SQLException {
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(false);
-      Ledger.transfer(connection, from, to, true);
+      Balances.transfer(connection, from, to, true);
       connection.commit();
     }
   }

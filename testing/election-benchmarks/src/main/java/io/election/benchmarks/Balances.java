@@ -11,7 +11,7 @@ import java.sql.Statement;
  * The accounts of the transfers in {@link LockLoad}. A transfer writes values that it has read, so
  * two that overlap lose an update. {@code LockLoadApplications} copies this class too.
  */
-public final class Ledger {
+public final class Balances {
 
   static final int ACCOUNTS = 10;
 
@@ -19,7 +19,7 @@ public final class Ledger {
       "SELECT id, balance, entries FROM account WHERE id IN (?, ?) ORDER BY id";
   private static final String WRITE = "UPDATE account SET balance = ?, entries = ? WHERE id = ?";
 
-  private Ledger() {}
+  private Balances() {}
 
   /** Moves one unit in the transaction of the connection, with or without row locks. */
   public static void transfer(Connection connection, long from, long to, boolean locksRows)

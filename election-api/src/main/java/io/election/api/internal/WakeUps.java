@@ -1,4 +1,4 @@
-package io.election.tasks.internal;
+package io.election.api.internal;
 
 import java.util.HashSet;
 import java.util.Set;
