@@ -91,6 +91,18 @@ class FirstSessionTest {
   }
 
   @Test
+  void theSilenceOfOneClusterDoesNotEndATie() throws Exception {
+    ScriptedNode leader = leader(OURS);
+    LeaderLine line = line(urlOf(leader(THEIRS)), urlOf(leader));
+    assertThatThrownBy(() -> line.ask(ATTACH)).hasMessageContaining("different clusters");
+
+    leader.close();
+
+    assertThatThrownBy(() -> line.ask(ATTACH))
+        .hasMessageContainingAll("different clusters", urlOf(leader), "restart this client");
+  }
+
+  @Test
   void aChoiceWithoutASessionDoesNotBindTheClient() throws Exception {
     ScriptedNode one = leader(THEIRS).answers(ATTACH_PATH, 503, "{\"reason\":\"NOT_LEADING\"}");
     LeaderLine line = line(urlOf(one), "http://n1.test:" + port);

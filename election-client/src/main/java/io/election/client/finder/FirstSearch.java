@@ -5,16 +5,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the first attach to the cluster that most given URLs lead to (rule K23). It asks all of
  * them at once, and holds the answers back until their identities are counted. An attach asks for
- * no name, so another cluster grants nothing, and the count costs no request of its own.
+ * no name, so another cluster grants nothing, and the count costs no request of its own. A silent
+ * URL counts with the identity that it has shown to an earlier search, so a stall ends no tie.
  *
  * <p>Its driver passes each answer of a node to {@link #heard}, and calls {@link #countIfDue}
  * before it asks for the next attempt.
@@ -25,7 +28,7 @@ public final class FirstSearch extends LeaderSearch {
   private final List<Address> given;
   private final long waitNanos;
   private final Deque<Address> unasked;
-  private final Map<URI, @Nullable String> identities = new HashMap<>();
+  private final Set<URI> answered = new HashSet<>();
   private final List<Held> held = new ArrayList<>();
 
   /** All attempts of one round count as begun at this time. */
@@ -54,6 +57,11 @@ public final class FirstSearch extends LeaderSearch {
    *     after a tie
    */
   public void heard(Attempt attempt, @Nullable String identity, long nowNanos, Runnable report) {
+    if (identity != null) {
+      given.stream()
+          .filter(address -> address.url.equals(attempt.url()))
+          .forEach(address -> address.identity = identity);
+    }
     if (isCounted) {
       if (tie.isEmpty()) {
         report.run();
@@ -67,7 +75,7 @@ public final class FirstSearch extends LeaderSearch {
       roundAtNanos = nowNanos;
       given.stream().filter(address -> !awaitsSince(address, attempt)).forEach(unasked::add);
     }
-    identities.put(attempt.url(), identity);
+    answered.add(attempt.url());
     held.add(new Held(attempt, report));
   }
 
@@ -80,43 +88,49 @@ public final class FirstSearch extends LeaderSearch {
     if (held.isEmpty()) {
       return false;
     }
-    List<List<URI>> clusters = urlsByCluster();
-    int lead = size(clusters, 0) - size(clusters, 1);
+    int certainLead = leadOf(byCluster(address -> !mayStillAnswer(address)));
     long missing = given.stream().filter(this::mayStillAnswer).count();
-    if (missing > 0 && missing >= lead && nowNanos < countAtNanos) {
+    if (missing > 0 && missing >= certainLead && nowNanos < countAtNanos) {
       return false;
     }
     isCounted = true;
     unasked.clear();
     List<Held> answers = List.copyOf(held);
     held.clear();
+    List<List<Address>> clusters = byCluster(_ -> true);
+    int lead = leadOf(clusters);
     if (lead == 0 && !clusters.isEmpty()) {
-      tie = clusters;
+      tie = clusters.stream().map(group -> group.stream().map(each -> each.url).toList()).toList();
       answers.forEach(answer -> end(answer.attempt()));
     } else {
-      cluster.choose(clusters.isEmpty() ? null : identities.get(clusters.getFirst().getFirst()));
+      cluster.choose(clusters.isEmpty() ? null : clusters.getFirst().getFirst().identity);
       answers.forEach(answer -> answer.report().run());
     }
     return true;
   }
 
   private boolean mayStillAnswer(Address address) {
-    return !identities.containsKey(address.url) && (awaits(address) || unasked.contains(address));
+    return !answered.contains(address.url) && (awaits(address) || unasked.contains(address));
   }
 
   /** Returns the largest group first. The order does not depend on that of the answers. */
-  private List<List<URI>> urlsByCluster() {
-    Map<String, List<URI>> urls = new LinkedHashMap<>();
+  private List<List<Address>> byCluster(Predicate<Address> counts) {
+    Map<String, List<Address>> groups = new LinkedHashMap<>();
     for (Address address : given) {
-      String identity = identities.get(address.url);
-      if (identity != null) {
-        urls.computeIfAbsent(identity, _ -> new ArrayList<>()).add(address.url);
+      if (address.identity != null && counts.test(address)) {
+        groups.computeIfAbsent(address.identity, _ -> new ArrayList<>()).add(address);
       }
     }
-    return urls.values().stream().sorted(Comparator.comparingInt(group -> -group.size())).toList();
+    return groups.values().stream()
+        .sorted(Comparator.comparingInt(group -> -group.size()))
+        .toList();
   }
 
-  private static int size(List<List<URI>> clusters, int rank) {
+  private static int leadOf(List<List<Address>> clusters) {
+    return size(clusters, 0) - size(clusters, 1);
+  }
+
+  private static int size(List<List<Address>> clusters, int rank) {
     return rank < clusters.size() ? clusters.get(rank).size() : 0;
   }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,31 @@ class FirstSearchTest {
 
     assertThat(search.countIfDue(MILLI)).isTrue();
     assertThat(cluster.identity()).isEqualTo("ours");
+  }
+
+  /** A dash is silence, and a question mark is a node without an identity. */
+  @ParameterizedTest(name = "{0}, then {1}")
+  @CsvSource({"AB, -B,", "AB, ?B,", "AB, AA, A", "AB-, -BB, B", "AAB, --B, A", "AAA, ABB, B"})
+  void aUrlCountsWithItsLatestIdentity(String first, String second, @Nullable String chosen) {
+    List<URI> urls = given(first.length());
+    ExpectedCluster cluster = ExpectedCluster.at(urls, null);
+    LeaderFinder finder = new LeaderFinder(urls, Duration.ofSeconds(1));
+    long now = 0;
+    for (String answers : List.of(first, second)) {
+      FirstSearch search = (FirstSearch) finder.searchToAttach(cluster, now);
+      List<Attempt> attempts = attempts(search, now);
+      for (int at = 0; at < answers.length(); at++) {
+        String answer = answers.substring(at, at + 1);
+        if (!answer.equals("-")) {
+          search.heard(attempts.get(at), answer.equals("?") ? null : answer, now, () -> {});
+          search.countIfDue(now);
+        }
+      }
+      now += 10 * SECOND;
+      search.countIfDue(now);
+    }
+
+    assertThat(cluster.identity()).isEqualTo(chosen);
   }
 
   /** Returns when the search gets the leader's answer. */

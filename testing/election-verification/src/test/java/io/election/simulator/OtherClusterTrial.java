@@ -101,7 +101,10 @@ public final class OtherClusterTrial implements Trial {
       client.want(CONTESTED);
     }
 
-    /** If a node is down too, one URL leads to each cluster, and the client has to wait. */
+    /**
+     * If a node is down too, one URL leads to each cluster, and the client has to wait. It still
+     * has to when the last right URL falls silent.
+     */
     private void misleadAtStart() {
       SimulatedNode strayed = ours.get(random.nextInt(SIZE));
       SimulatedNode any = cluster.node(SIZE + 1 + random.nextInt(SIZE));
@@ -125,6 +128,10 @@ public final class OtherClusterTrial implements Trial {
           };
       enter(client);
       cluster.run(2 * TTL.toNanos());
+      SimulatedNode last = ours.get(down.id() % SIZE);
+      last.crash();
+      cluster.run(random.nextLong(2 * TTL.toNanos()));
+      last.start();
       own.dns = UnaryOperator.identity();
       down.startIfDown();
       cluster.run(TTL.toNanos());
