@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +98,17 @@ final class KnownHosts {
   /** The same for a first attach, which a further address has to qualify for (rule K23). */
   Route checkedRouteByName(URI url, NodeAccess access, Duration timeout) {
     return new CheckedRoute(url, routeByName(url), access, timeout, resolver);
+  }
+
+  /** Returns the URL with the addresses of its latest look-up, in an order that does not vary. */
+  synchronized String withAddresses(URI url) {
+    HostAddress host = hosts.get(url.getHost());
+    return host == null || !host.isKnown()
+        ? url.toString()
+        : host.addresses().stream()
+            .map(InetAddress::getHostAddress)
+            .sorted()
+            .collect(Collectors.joining(" or ", url + " (", ")"));
   }
 
   /** Whether a new connection to this URL still waits for a name server. */

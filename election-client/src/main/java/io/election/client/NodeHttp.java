@@ -253,8 +253,9 @@ final class NodeHttp {
         connection.disconnect();
         throw new NotServed(stranger, true);
       }
-      if (mayBeBalancer && isOfFollower.test(answer)) {
-        // K8: a kept connection would reach this follower again. No effect once the body is closed.
+      if ((mayBeBalancer && isOfFollower.test(answer)) || access.cluster().isTied()) {
+        // A kept connection would reach this follower again (K8), or hide that DNS has been
+        // corrected (K23). No effect once the body is closed.
         connection.disconnect();
       }
       return answer;

@@ -4,6 +4,7 @@ import static io.election.fixtures.Awaiting.await;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.internal.ClusterIdentity;
 import io.election.api.named.Client;
@@ -82,9 +83,13 @@ class FirstSessionTest {
     ScriptedNode leader = leader(OURS);
     LeaderLine line = line(urlOf(strayed), "http://n1.test:" + port, urlOf(leader));
 
-    assertThatThrownBy(() -> line.ask(ATTACH))
-        .hasMessageContaining(
-            "different clusters: [" + urlOf(strayed) + "] and [" + urlOf(leader) + "]");
+    String clusters =
+        "different clusters: [%s (127.0.0.1)] and [%s (127.0.0.1)]"
+            .formatted(urlOf(strayed), urlOf(leader));
+    assertThatThrownBy(() -> line.ask(ATTACH)).hasMessageContaining("different clusters");
+    await(
+        "the client names the addresses, which it looks up in the background",
+        () -> String.valueOf(catchThrowable(() -> line.ask(ATTACH))).contains(clusters));
 
     leads(strayed, OURS);
     assertAttachesTo(OURS, line);
@@ -100,6 +105,20 @@ class FirstSessionTest {
 
     assertThatThrownBy(() -> line.ask(ATTACH))
         .hasMessageContainingAll("different clusters", urlOf(leader), "restart this client");
+  }
+
+  /** Only the first connection reaches the other cluster, as if DNS were corrected after it. */
+  @Test
+  void aTiedClientConnectsAnew() throws Exception {
+    ScriptedNode leader = leader(OURS);
+    TcpProxy strayed = closedLater(TcpProxy.before(leader(THEIRS).port(), leader.port()));
+    LeaderLine line = line(strayed.url().replace("127.0.0.1", "n2.test"), urlOf(leader));
+    assertThatThrownBy(() -> line.ask(ATTACH)).hasMessageContaining("different clusters");
+
+    // This search may still use the connection from before the tie.
+    if (catchThrowable(() -> line.ask(ATTACH)) != null) {
+      assertAttachesTo(OURS, line);
+    }
   }
 
   @Test

@@ -30,6 +30,7 @@ public final class ExpectedCluster {
   private @Nullable String pinned;
   private @Nullable String chosen;
   private boolean awaitsChoice;
+  private boolean isTied;
 
   private ExpectedCluster(@Nullable String id, boolean pins, Supplier<@Nullable String> ofOwnNode) {
     this(id, pins, ofOwnNode, LONGEST_WAIT);
@@ -104,6 +105,16 @@ public final class ExpectedCluster {
   synchronized void choose(@Nullable String identity) {
     chosen = identity;
     awaitsChoice = false;
+    isTied = false;
+  }
+
+  synchronized void noteTie() {
+    isTied = true;
+  }
+
+  /** Whether the latest count has ended in a tie, which only new connections may end. */
+  public synchronized boolean isTied() {
+    return isTied;
   }
 
   /**

@@ -101,6 +101,7 @@ public final class FirstSearch extends LeaderSearch {
     int lead = leadOf(clusters);
     if (lead == 0 && !clusters.isEmpty()) {
       tie = clusters.stream().map(group -> group.stream().map(each -> each.url).toList()).toList();
+      cluster.noteTie();
       answers.forEach(answer -> end(answer.attempt()));
     } else {
       cluster.choose(clusters.isEmpty() ? null : clusters.getFirst().getFirst().identity);

@@ -215,7 +215,6 @@ class HostNamesTest {
       awaitStandingBack(standby, "different clusters", NAME, SECOND_NAME);
 
       hosts.resolveTo(1);
-      hosts.vacate(2);
       awaitOneLeader();
     }
 
