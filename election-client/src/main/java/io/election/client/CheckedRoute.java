@@ -47,7 +47,12 @@ record CheckedRoute(
                   + standIn.address().getHostAddress()
                   + " lists no member "
                   + url.getHost()
-                  + ", and may belong to another cluster; remove the wrong address from DNS"));
+                  + ", and may belong to another cluster; if it does, remove its address from DNS; otherwise remove the dead address"
+                  + lookUp(url.getHost()).stream()
+                      .findFirst()
+                      .map(first -> " " + first.getHostAddress())
+                      .orElse("")
+                  + ", use the member's own name, or give the cluster and this client a cluster id of their own"));
     }
   }
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,6 +56,7 @@ class FirstSessionTest {
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private final int port = Ports.free();
   private Duration waitForOthers = Duration.ofSeconds(20);
+  private @Nullable String clusterId;
 
   @AfterEach
   void closeAll() throws Exception {
@@ -216,6 +218,21 @@ class FirstSessionTest {
     assertAttachesTo(OURS, line);
   }
 
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void eachRemedyForAnAliasWithADeadFirstAddressWorks() throws Exception {
+    ScriptedNode node = leader(OURS).says(statusWith("127.0.9.2"));
+    place(2, node);
+    String alias = "http://" + MANY + ":" + port;
+    assertThatThrownBy(() -> line(alias).ask(ATTACH))
+        .hasMessageContainingAll("remove the dead address 127.0.9.1", "own name", "cluster id");
+
+    assertAttachesTo(OURS, line(urlOf(node)));
+    assertAttachesTo(OURS, line("http://127.0.9.2:" + port));
+    clusterId = "ours";
+    assertAttachesTo(OURS, line(alias));
+  }
+
   /** These are a member's name, a service name of all members, and a name of balancers. */
   @ParameterizedTest
   @EnabledOnOs(OS.LINUX)
@@ -255,7 +272,8 @@ class FirstSessionTest {
   private LeaderLine line(String... urls) {
     List<URI> nodes = Stream.of(urls).map(URI::create).toList();
     NodeAccess access =
-        NodeAccess.ANONYMOUS.expecting(ExpectedCluster.at(nodes, null).waitingUpTo(waitForOthers));
+        NodeAccess.ANONYMOUS.expecting(
+            ExpectedCluster.at(nodes, clusterId).waitingUpTo(waitForOthers));
     LeaderLine line = new LeaderLine(nodes, access, Duration.ofSeconds(20));
     open.push(line::close);
     return line;

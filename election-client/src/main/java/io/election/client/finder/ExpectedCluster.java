@@ -83,9 +83,9 @@ public final class ExpectedCluster {
     return pinned == null ? chosen : pinned;
   }
 
-  /** Whether the next session would bind this client to a cluster that nothing has confirmed. */
+  /** Whether the next session would bind this client to a cluster that no id or count confirms. */
   public boolean isUndecided() {
-    return pins && pinnedOrChosen() == null;
+    return pins && id == null && pinnedOrChosen() == null;
   }
 
   /**
