@@ -42,6 +42,8 @@ final class EtcdConnection implements Etcd {
 
   private static final int LOOKUPS_IN_PATIENCE = 8;
 
+  static final int PATIENCES_IN_TTL = 4;
+
   private final EtcdCluster cluster;
   private final EtcdHosts hosts;
   private final Supplier<@Nullable SSLContext> tls;
@@ -75,7 +77,10 @@ final class EtcdConnection implements Etcd {
     this(
         cluster,
         new EtcdHosts(
-            cluster.members(), InetAddress::getAllByName, patience.dividedBy(LOOKUPS_IN_PATIENCE)),
+            cluster.members(),
+            InetAddress::getAllByName,
+            patience.dividedBy(LOOKUPS_IN_PATIENCE),
+            new EtcdSilence(patience.multipliedBy(PATIENCES_IN_TTL), System::nanoTime)),
         tls,
         patience);
   }

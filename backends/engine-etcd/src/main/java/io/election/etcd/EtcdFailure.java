@@ -18,7 +18,7 @@ record EtcdFailure(Status status, Throwable thrown, @Nullable String proxy) {
   private static final String STRANGER =
       "the host name of a member of etcd cannot be looked up, and its last address may belong to another cluster; check the name servers (DNS)";
   private static final String OTHER_ETCD =
-      "DNS leads to another etcd while the known one still runs; correct DNS, or stop the old etcd";
+      "DNS leads to another etcd than the one that this replica has used; correct DNS, or restart this replica if DNS is right";
 
   static EtcdFailure of(Throwable thrown) {
     return new EtcdFailure(
@@ -38,7 +38,7 @@ record EtcdFailure(Status status, Throwable thrown, @Nullable String proxy) {
     return Status.UNAVAILABLE.withDescription(STRANGER).asRuntimeException();
   }
 
-  /** DNS has led to another etcd while the known one runs. That counts as silence too. */
+  /** DNS has led to another etcd while the known one may still run. That counts as silence too. */
   static RuntimeException ofOtherEtcd() {
     return Status.UNAVAILABLE.withDescription(OTHER_ETCD).asRuntimeException();
   }

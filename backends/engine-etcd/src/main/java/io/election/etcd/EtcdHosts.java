@@ -26,6 +26,7 @@ final class EtcdHosts {
   private final Map<String, HostAddress> hosts = new HashMap<>();
   private final Duration patience;
   private final EtcdIdentity identity = new EtcdIdentity();
+  private final EtcdSilence silence;
   private final boolean needsIdentity;
   private volatile @Nullable Long clusterId;
   private volatile @Nullable Place lastGood;
@@ -52,7 +53,8 @@ final class EtcdHosts {
   /**
    * @param patience the longest wait for a look-up if an earlier one has succeeded
    */
-  EtcdHosts(List<URI> members, BlockingResolver resolver, Duration patience) {
+  EtcdHosts(List<URI> members, BlockingResolver resolver, Duration patience, EtcdSilence silence) {
+    this.silence = silence;
     this.patience = patience;
     this.needsIdentity =
         members.stream().anyMatch(member -> member.getHost() != null && isPlainName(member));
@@ -114,18 +116,52 @@ final class EtcdHosts {
     reported.remove(place.member());
   }
 
-  /** Warns once that a name has led to another etcd, while the known one answers elsewhere. */
-  void misled(Place reached, Place known) {
+  /** Notes that the known etcd has answered. */
+  void heard() {
+    silence.heard();
+  }
+
+  /**
+   * Judges a server that lacks the known identity. A refusal is logged once.
+   *
+   * @param known where the known etcd answers; null if it is silent
+   * @return whether the server takes the place of the known etcd
+   */
+  boolean adopts(Place reached, @Nullable Place known) {
+    if (known != null) {
+      silence.heardBesideAnother();
+      warnOfRefusal(reached, known);
+    } else if (silence.missed()) {
+      warnOfAdoption(reached);
+      return true;
+    }
     misled.add(reached.member());
+    return false;
+  }
+
+  /** The replica cannot know which of the two is right, so each case gets its remedy. */
+  private void warnOfRefusal(Place reached, Place known) {
     if (!reached.equals(reported.put(reached.member(), reached))) {
       QueuedLogger.create()
           .log(
               Level.WARNING,
               reached
-                  + " is another etcd, and counts as silent while the known one answers at "
+                  + " is another etcd, and counts as silent until the one that this replica has used, at "
                   + known
-                  + "; correct DNS, or else stop the old etcd or restart this replica");
+                  + ", has been silent for "
+                  + silence.waitAfterTwo().toSeconds()
+                  + " s; if the first address is wrong, correct DNS; if it is right, restart this replica");
     }
+  }
+
+  private void warnOfAdoption(Place reached) {
+    QueuedLogger.create()
+        .log(
+            Level.WARNING,
+            reached
+                + " lacks the identity of the etcd that this replica has used"
+                + lastGood().map(last -> " at " + last).orElse("")
+                + ", which no longer answers; the replica takes it for an etcd that was created anew; if its address is wrong, two replicas may lead, so correct DNS and restart this replica");
   }
 
   /** Refuses another cluster that has taken over an old address: it would grant the same names. */

@@ -87,7 +87,10 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
 
   EtcdLeases(
       EtcdCluster cluster, Supplier<@Nullable SSLContext> tls, LongSupplier clock, Duration ttl) {
-    this(new EtcdConnection(cluster, tls, ttl.dividedBy(4)), clock, ttl);
+    this(
+        new EtcdConnection(cluster, tls, ttl.dividedBy(EtcdConnection.PATIENCES_IN_TTL)),
+        clock,
+        ttl);
   }
 
   EtcdLeases(Etcd etcd, Duration ttl) {

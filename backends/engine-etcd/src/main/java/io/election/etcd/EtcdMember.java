@@ -322,8 +322,9 @@ final class EtcdMember {
     return new Place(member, proxy == null ? sockets.latest() : null);
   }
 
-  /** Records this connection's address as the last good one. */
+  /** Records the answer, and this connection's address as the last good one. */
   void served() {
+    hosts.heard();
     if (isPlainName && !hasServed) {
       hasServed = true;
       hosts.served(place());

@@ -33,7 +33,10 @@ final class EtcdWitnesses {
     this.connect = connect;
   }
 
-  /** Fails if the last good address or another listed member shows the known identity. */
+  /**
+   * Fails if the last good address or another listed member shows the known identity, or if {@link
+   * EtcdSilence} still waits for that.
+   */
   synchronized CompletableFuture<Void> refuseIfKnownEtcdRuns(Place reached) {
     if (isClosed) {
       return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
@@ -58,8 +61,7 @@ final class EtcdWitnesses {
       throw Status.CANCELLED.asRuntimeException();
     }
     close();
-    if (known != null) {
-      hosts.misled(reached, known);
+    if (!hosts.adopts(reached, known)) {
       throw EtcdFailure.ofOtherEtcd();
     }
   }

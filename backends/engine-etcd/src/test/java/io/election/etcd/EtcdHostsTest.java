@@ -117,7 +117,8 @@ class EtcdHostsTest {
           }
           return new InetAddress[] {InetAddress.getLoopbackAddress()};
         },
-        LONG);
+        LONG,
+        new EtcdSilence(LONG, System::nanoTime));
   }
 
   private void learn(EtcdCluster cluster, EtcdHosts learner) throws Exception {

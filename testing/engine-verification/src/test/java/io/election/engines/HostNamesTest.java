@@ -6,6 +6,7 @@ import static io.election.engines.PrivateHosts.THIRD_NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.client.NodeClient;
+import io.election.fixtures.Awaiting;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
@@ -14,6 +15,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -146,16 +148,23 @@ class HostNamesTest {
     }
 
     @Test
-    void aPlannedSwitchWaitsUntilTheOldEtcdStops() throws Exception {
+    void aPlannedSwitchWaitsUntilTheOldEtcdHasLongBeenSilent() throws Exception {
       LoggedProcess holder = startHolder(false);
       holder.await(() -> holder.errors().contains(HostNameReplica.KNOWS_SERVER));
 
       placeUnrelated(2, false);
       hosts.resolveTo(2);
       awaitState(holder, "follows nobody");
+      holder.await(() -> holder.errors().contains("another etcd"));
+
+      // So far, this could be a restart of the right etcd while DNS is wrong.
+      hosts.vacate(1);
       assertFindNoLeader(holder);
 
-      hosts.vacate(1);
+      Awaiting.await(
+          "it takes the new etcd",
+          Duration.ofMinutes(3),
+          () -> holder.errors().contains("created anew"));
       awaitState(holder, HostNameReplica.LEADS);
     }
   }
