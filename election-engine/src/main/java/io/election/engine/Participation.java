@@ -120,7 +120,7 @@ final class Participation {
           Impediment.Kind.OTHER_DIRECTORY,
           String.format(
               Locale.ROOT,
-              "node %d has voted from a directory that is gone, so a vote from this one could repeat a token; start the other voters, whose leader admits it: %s",
+              "node %d has voted from a directory that is gone, so a vote from this one could repeat a token; the leader of the other voters admits it, so start any of them that is down: %s",
               self.nodeId(),
               members.membership().configuration().without(self.nodeId()).stream()
                   .filter(Member::votes)

@@ -44,7 +44,7 @@ class FirstDirectoryTest {
     await("node 3 has the list", () -> status(3).configuration().birth() != 0);
 
     assertThat(Objects.requireNonNull(status(3).impediment()).detail())
-        .contains("could repeat a token", members.address(1), members.address(2));
+        .contains("could repeat a token", "that is down", members.address(1), members.address(2));
 
     start(builder(2));
     await("node 3 votes", () -> isNamed(1) && isNamed(3) && status(3).impediment() == null);

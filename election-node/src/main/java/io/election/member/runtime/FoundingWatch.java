@@ -36,6 +36,11 @@ final class FoundingWatch {
         && Quorum.majorityOf(files.size()) - others < Quorum.majorityOf(voters.size());
   }
 
+  /** Returns the members that this node tells people to start, which excludes itself. */
+  static List<Member> missedBy(int nodeId, Configuration list) {
+    return list.neverJoined().stream().filter(member -> member.id() != nodeId).toList();
+  }
+
   void look(ElectionStatus status) {
     if (status.configuration().neverJoined().isEmpty()) {
       missingSince = null;
@@ -55,7 +60,7 @@ final class FoundingWatch {
     if (since == null || status.uptime().minus(since).compareTo(TIME_TO_JOIN) < 0) {
       return List.of();
     }
-    return status.configuration().neverJoined().stream()
+    return missedBy(status.nodeId(), status.configuration()).stream()
         .map(
             member ->
                 String.format(

@@ -39,6 +39,17 @@ class FoundingWatchTest {
     assertThat(Configuration.first(files).neverJoined()).isEmpty();
   }
 
+  @Test
+  void aNodeDoesNotAskForItsOwnStart() {
+    List<Member> files = members("123");
+    Configuration list =
+        new Configuration(
+            7, 1, 0, true, List.of(files.get(0).on(5), files.get(1).on(6), files.get(2)));
+
+    assertThat(FoundingWatch.missedBy(1, list)).containsExactly(files.get(2));
+    assertThat(FoundingWatch.missedBy(3, list)).isEmpty();
+  }
+
   private static List<Member> members(String digits) {
     return digits
         .chars()
