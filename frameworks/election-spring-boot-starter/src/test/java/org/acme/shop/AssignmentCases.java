@@ -111,7 +111,8 @@ abstract class AssignmentCases extends ShopCases {
     Slot slot = find(Desk.class, 1).slot;
     rival("update desk set used = 1");
 
-    assertRefused(Desk.class, () -> till.run(() -> slot.used++));
+    assertThat(assertRefused(Desk.class, () -> till.run(() -> slot.used++)))
+        .hasStackTraceContaining("Desk.slot would be lost");
     till.run(() -> find(Desk.class, 1).slot.used++);
 
     assertThat(rows("select used from desk")).containsExactly("2");

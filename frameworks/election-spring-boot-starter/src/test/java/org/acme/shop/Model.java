@@ -13,6 +13,7 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Inheritance;
 import jakarta.persistence.InheritanceType;
+import jakarta.persistence.JoinColumn;
 import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
@@ -35,6 +36,8 @@ import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.Fetch;
 import org.hibernate.annotations.FetchMode;
+import org.hibernate.annotations.Filter;
+import org.hibernate.annotations.FilterDef;
 import org.hibernate.annotations.Formula;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.NaturalId;
@@ -420,5 +423,31 @@ final class Model {
   static class Bin {
     @EmbeddedId Place place;
     @ManyToMany Set<Item> items = new HashSet<>();
+  }
+
+  @Entity(name = "crate")
+  @FilterDef(name = "full")
+  static class Crate {
+    @Id long id;
+
+    @OneToMany(cascade = CascadeType.ALL, orphanRemoval = true)
+    @JoinColumn(name = "crate_id")
+    @Filter(name = "full", condition = "filled")
+    Set<Bottle> bottles = new HashSet<>();
+  }
+
+  @Entity(name = "bottle")
+  static class Bottle {
+    @Id long id;
+    boolean filled;
+  }
+
+  @Entity(name = "member")
+  static class Member {
+    @Id long id;
+    int seen;
+    @ElementCollection Set<String> tags = new HashSet<>();
+    @ElementCollection Map<String, Integer> points = new HashMap<>();
+    @ManyToMany Set<Item> gifts = new HashSet<>();
   }
 }

@@ -12,6 +12,7 @@ import org.acme.shop.Model.Invoice;
 import org.acme.shop.Model.Item;
 import org.acme.shop.Model.Journal;
 import org.acme.shop.Model.Ledger;
+import org.acme.shop.Model.Product;
 import org.acme.shop.Model.Purchase;
 import org.acme.shop.Model.Tenanted;
 import org.acme.shop.Model.Ticket;
@@ -151,6 +152,96 @@ abstract class OutdatedCases extends ShopCases {
         .isInstanceOf(OptimisticLockingFailureException.class);
     Invoice second = find(Invoice.class, 1);
     till.run(() -> second.sold++);
+
+    assertThat(rows("select sold from invoice")).containsExactly("2");
+  }
+
+  private void assertRetryIsRefused(Class<?> detached, Runnable call) {
+    assertThatThrownBy(call::run).isInstanceOf(OptimisticLockingFailureException.class);
+    assertThat(assertRefused(detached, call)).isInstanceOf(IllegalStateException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void retryWithTheArgumentThatTheFailureHasDetachedIsRefused(boolean isSessionEmpty) {
+    holdCustomerThatARivalChanges();
+    rival("insert into purchase (id, buyer_id) values (1, 1)");
+    Purchase held = find(Purchase.class, 1);
+
+    assertRetryIsRefused(
+        Purchase.class,
+        () -> {
+          if (!isSessionEmpty) {
+            find(Item.class, 1);
+          }
+          till.run(() -> held.sold++);
+        });
+    till.run(() -> find(Purchase.class, 1).sold++);
+
+    assertThat(rows("select sold from purchase")).containsExactly("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void retryWithAnArgumentThatTheBodysRollbackHasDetachedIsRefused(boolean isProxy) {
+    holdInvoiceThatARivalPays();
+    rival("insert into product (id, code) values (1, 'a')");
+    Product held = isProxy ? entities.getReference(Product.class, 1L) : find(Product.class, 1);
+    inTransaction(held::sell);
+
+    assertRetryIsRefused(
+        Product.class,
+        () ->
+            till.run(
+                () -> {
+                  find(Invoice.class, 1).sold++;
+                  held.sell();
+                }));
+  }
+
+  @Test
+  void retryThatLacksTheCallersUnsavedChangeIsRefusedUntilTheCallerRepeatsIt() {
+    holdInvoiceThatARivalPays();
+    book(10);
+    Runnable sale = () -> till.run(() -> find(Invoice.class, 1).sold++);
+
+    assertThatThrownBy(sale::run).isInstanceOf(OptimisticLockingFailureException.class);
+    assertThatThrownBy(sale::run)
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining(Item.class.getName());
+    book(10);
+    sale.run();
+
+    assertBooked(10);
+  }
+
+  @Test
+  void retryRepeatsWhatItsBodyHasChangedBeforeTheFailure() {
+    holdInvoiceThatARivalPays();
+    find(Item.class, 1);
+    Runnable sale =
+        () -> {
+          book(10);
+          find(Invoice.class, 1).sold++;
+        };
+
+    assertThatThrownBy(() -> till.run(sale)).isInstanceOf(OptimisticLockingFailureException.class);
+    till.run(sale);
+
+    assertBooked(10);
+  }
+
+  @Test
+  void findBeforeARefreshFailsUnlessTheEntityIsLoadedOnlyInsideTheLock() {
+    holdInvoiceThatARivalPays();
+    assertOutdated(Invoice.class, () -> till.run(() -> entities.refresh(find(Invoice.class, 1))));
+
+    till.run(
+        () -> {
+          Invoice invoice = find(Invoice.class, 1);
+          entities.refresh(invoice);
+          invoice.sold++;
+        });
 
     assertThat(rows("select sold from invoice")).containsExactly("2");
   }

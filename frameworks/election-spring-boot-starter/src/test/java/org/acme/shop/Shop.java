@@ -125,13 +125,22 @@ final class Shop implements AutoCloseable {
     }
   }
 
+  /** Its method takes a second lock. */
+  @Exclusive("safe")
+  static class Safe {
+    @Transactional
+    public void run(Runnable body) {
+      body.run();
+    }
+  }
+
   Shop() throws IOException {
     try {
       // Row-level security does not bind a superuser.
       rival.execute("create role shop login; grant all on schema public to shop");
       application =
           contexts.start(
-              List.of(Beans.class, Till.class),
+              List.of(Beans.class, Till.class, Safe.class),
               "database=" + server.url().replaceFirst("user=\\w+", "user=shop"),
               "election.engine=jdbc");
       tables =

@@ -62,6 +62,20 @@ class ShopEntitiesTest {
   }
 
   @Nested
+  class OwnSql extends OwnSqlCases {
+    OwnSql() {
+      super(opened);
+    }
+  }
+
+  @Nested
+  class Loaded extends CollectionCases {
+    Loaded() {
+      super(opened);
+    }
+  }
+
+  @Nested
   class Caching extends CacheCases {
     Caching() {
       super(opened);

@@ -92,7 +92,8 @@ abstract class ViewCases extends ShopCases {
     Item held = holdReadOnlyItem();
     rival("update item set sold = 1");
 
-    assertRefused(Item.class, () -> till.run(() -> held.sold++));
+    assertThat(assertRefused(Item.class, () -> till.run(() -> held.sold++)))
+        .hasMessageContaining("pass the id of that " + Item.class.getName() + ",");
     till.run(() -> find(Item.class, 1).sold++);
 
     assertThat(rows("select sold from item")).containsExactly("2");
@@ -116,7 +117,8 @@ abstract class ViewCases extends ShopCases {
     rival("insert into line (quantity, cart_id) values (1, 1)");
     Consumer<Cart> addLine = cart -> cart.add(cart.lines.size() + 1);
 
-    assertRefused(Cart.class, () -> till.accept(held, addLine));
+    assertThat(assertRefused(Cart.class, () -> till.accept(held, addLine)))
+        .hasMessageContaining("pass the id of that " + Cart.class.getName() + ",");
     till.run(() -> addLine.accept(holdCartByAnEntityGraph()));
 
     assertThat(rows("select quantity from line")).containsExactlyInAnyOrder("1", "2");

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Assignments {
 
-  private record Replaced(Object owner, EntityEntry entry, Type type, Object copy, HeldCall call) {}
+  private record Replaced(
+      String name, Object owner, EntityEntry entry, Type type, Object copy, HeldCall call) {}
 
   private final Values values;
   private final PersistenceContext context;
@@ -47,9 +48,18 @@ final class Assignments {
     before.forEach(
         (part, type) -> {
           Object copy = type.deepCopy(part, values.session().getFactory());
-          replaced.put(part, new Replaced(entity, context.getEntry(entity), type, copy, call));
+          replaced.put(
+              part,
+              new Replaced(
+                  nameOf(attribute, entity), entity, context.getEntry(entity), type, copy, call));
         });
     return giveBack;
+  }
+
+  /** Returns the name of the entity's own attribute, also for a part of an embeddable. */
+  private String nameOf(Old attribute, Object entity) {
+    int part = attribute.name().indexOf('.', context.getEntry(entity).getEntityName().length() + 1);
+    return part < 0 ? attribute.name() : attribute.name().substring(0, part);
   }
 
   /** It lasts as long as the owner is managed, because the caller may keep such an object too. */
@@ -64,7 +74,7 @@ final class Assignments {
                 "a change to the "
                     + part.getClass().getSimpleName()
                     + " of "
-                    + old.entry.getEntityName()
+                    + old.name
                     + " would be lost, because that object is from before the lock and has been replaced by a current one");
           }
         });

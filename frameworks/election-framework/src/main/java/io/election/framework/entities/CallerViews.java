@@ -38,9 +38,9 @@ final class CallerViews {
   void checkArgument(EntityEntry entry, List<Difference> differences) {
     for (Difference found : differences) {
       if (found instanceof Fetched) {
-        throw call.refused(found.name(), Comparison.FETCHED);
+        throw call.refusedView(entry, found, Comparison.FETCHED);
       } else if (isReadOnly(entry) && found.isForeign()) {
-        throw call.refused(found.name(), "it is read-only and differs from its row");
+        throw call.refusedView(entry, found, "it is read-only and differs from its row");
       }
     }
   }
@@ -106,12 +106,6 @@ final class CallerViews {
 
   private boolean awaitsFlush(Object reference) {
     Object entity = held.values.held(reference);
-    if (entity == null) {
-      return false;
-    }
-    EntityEntry entry = held.context().getEntry(entity);
-    return entry.getStatus() == Status.DELETED
-        || held.values.isChanged(entity, entry)
-        || !held.values.changedCollections(entity, entry).isEmpty();
+    return entity != null && held.values.awaitsFlush(entity, held.context().getEntry(entity));
   }
 }

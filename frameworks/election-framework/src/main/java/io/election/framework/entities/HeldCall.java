@@ -1,16 +1,23 @@
 package io.election.framework.entities;
 
+import io.election.engine.loop.GrantedCall;
+import io.election.framework.entities.Comparison.Difference;
+import io.election.framework.entities.Comparison.Unfit;
 import jakarta.persistence.OptimisticLockException;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.UnaryOperator;
 import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.exception.SQLGrammarException;
 
 /** One locked call in one session: what its rules share, and the words of its failures. */
 final class HeldCall {
 
   final HeldSession held;
+
+  /** A retry has the same one. */
+  final String identity;
 
   /** Whether the body has suspended the session's transaction. */
   final boolean isApart;
@@ -36,8 +43,12 @@ final class HeldCall {
   private final UnaryOperator<RuntimeException> translation;
 
   HeldCall(
-      String name, HeldSession held, boolean isApart, UnaryOperator<RuntimeException> translation) {
-    this.name = name;
+      GrantedCall grant,
+      HeldSession held,
+      boolean isApart,
+      UnaryOperator<RuntimeException> translation) {
+    this.name = grant.call();
+    this.identity = Retries.identityOf(grant);
     this.held = held;
     this.isApart = isApart;
     this.hasCommitted = isApart;
@@ -64,28 +75,42 @@ final class HeldCall {
     held.outdated.afterBody();
   }
 
-  IllegalStateException refused(String what, String cause) {
-    return new IllegalStateException(refusal(what, cause));
+  IllegalStateException refused(String entity, String cause) {
+    return new IllegalStateException(refusal(entity, cause, "load it"));
   }
 
-  RuntimeException failsOptimistically(String what, String cause) {
-    return translation.apply(new OptimisticLockException(refusal(what, cause)));
+  IllegalStateException refused(EntityEntry entry, Unfit found) {
+    return new IllegalStateException(
+        refusal(found.name(), found.cause(), "load that " + entry.getEntityName()));
   }
 
-  private String refusal(String what, String cause) {
+  IllegalStateException refusedView(EntityEntry entry, Difference found, String cause) {
+    String remedy = "pass the id of that " + entry.getEntityName() + ", or load it";
+    return new IllegalStateException(refusal(found.name(), cause, remedy));
+  }
+
+  RuntimeException failsOptimistically(String entity, String cause) {
+    return translation.apply(new OptimisticLockException(refusal(entity, cause, "load it")));
+  }
+
+  private String refusal(String what, String cause, String remedy) {
     return name
         + " is refused: "
         + what
         + " was loaded before the lock, and "
         + cause
-        + "; load it only inside the lock";
+        + "; "
+        + remedy
+        + " only inside the lock";
   }
 
-  IllegalStateException unreadable(String statement, RuntimeException cause) {
+  IllegalStateException unreadable(String entity, SQLGrammarException cause) {
     return new IllegalStateException(
         name
-            + " is refused: its caller holds an entity that cannot be read again by its id; if only a native query fills it, mark it @Immutable or detach it first. The statement was: "
-            + statement,
+            + " is refused: its caller holds "
+            + entity
+            + ", which cannot be read again by its id; if only a native query fills it, mark it @Immutable. The statement was: "
+            + cause.getSQL(),
         cause);
   }
 

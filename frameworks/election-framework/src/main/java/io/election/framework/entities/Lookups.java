@@ -2,7 +2,6 @@ package io.election.framework.entities;
 
 import io.election.framework.entities.Rereading.Reason;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -26,6 +25,9 @@ final class Lookups {
   /** What the body can have got. */
   private final Set<EntityEntry> got = HeldCall.entries();
 
+  /** What the arguments lead to. A find leaves it as it is, as in any session. */
+  private final Set<EntityEntry> given = HeldCall.entries();
+
   private final int loadsOfCaller;
 
   Lookups(HeldCall call, HeldSession held) {
@@ -36,9 +38,14 @@ final class Lookups {
 
   void beforeBody(List<Object> arguments, boolean isSmall) {
     if (isSmall) {
-      call.rereading.makeCurrent(held.entities(_ -> true), Reason.HELD);
+      call.rereading.makeCurrent(held.entitiesOf(Set.of()), Reason.HELD);
     }
-    follow(Arguments.reachedFrom(arguments, held.values), Reason.ARGUMENT);
+    follow(Arguments.reachedFrom(arguments, _ -> false, held.values), Reason.ARGUMENT);
+    given.addAll(got);
+  }
+
+  boolean mayHaveGot(EntityEntry entry) {
+    return got.contains(entry);
   }
 
   /** Returns false if the entity's row is gone. A new session would read it at the first find. */
@@ -48,7 +55,7 @@ final class Lookups {
       return true;
     }
     EntityEntry entry = held.context().getEntry(entity);
-    if (!call.own.contains(entry)) {
+    if (!call.own.contains(entry) && !given.contains(entry)) {
       Reason reason = call.current.contains(entry) ? Reason.AGAIN : Reason.LOOKUP;
       if (!call.rereading.makeCurrent(List.of(entity), reason).isEmpty()) {
         held.outdated.missed(entity, true);
@@ -72,17 +79,21 @@ final class Lookups {
 
   /** A query may give any entity of its tables that has a row. A native one names no tables. */
   void queries(Set<String> tables) {
-    List<Object> candidates =
-        new ArrayList<>(
-            held.entities(
-                type ->
-                    tables.isEmpty()
-                        || Arrays.stream(type.getQuerySpaces()).anyMatch(tables::contains)));
+    follow(currentEntitiesOf(tables), Reason.LOOKUP);
+  }
+
+  /** An update gives no entity, but a later read could not tell its changes from a rival's. */
+  void updates(Set<String> tables) {
+    currentEntitiesOf(tables);
+  }
+
+  private List<Object> currentEntitiesOf(Set<String> tables) {
+    List<Object> candidates = new ArrayList<>(held.entitiesOf(tables));
     Set<Object> gone = Collections.newSetFromMap(new IdentityHashMap<>());
     gone.addAll(call.rereading.makeCurrent(candidates, Reason.LOOKUP));
     gone.forEach(entity -> held.outdated.missed(entity, false));
     candidates.removeIf(gone::contains);
-    follow(candidates, Reason.LOOKUP);
+    return candidates;
   }
 
   /** A statement is a query unless it loads by id or a collection, which has its own event. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import org.hibernate.collection.spi.PersistentCollection;
@@ -25,12 +26,14 @@ import org.hibernate.type.Type;
 final class WholeCollections {
 
   private final SessionImplementor session;
+  private final LoadNotes notes;
   private final Set<CollectionEntry> whole = Collections.newSetFromMap(new WeakHashMap<>());
 
   /** What each running load may initialize. A load that fails leaves its list at the bottom. */
   private final Deque<List<PersistentCollection<?>>> loads = new ArrayDeque<>();
 
-  WholeCollections(SessionImplementor session) {
+  WholeCollections(SessionImplementor session, LoadNotes notes) {
+    this.notes = notes;
     this.session = session;
   }
 
@@ -42,6 +45,7 @@ final class WholeCollections {
     CollectionEntry entry = context().getCollectionEntry(collection);
     if (entry != null) {
       whole.add(entry);
+      notes.loaded(entry);
     }
   }
 
@@ -80,9 +84,21 @@ final class WholeCollections {
   /** An entity that a load by id or of a collection has read brings its eager collections whole. */
   void loaded(Object entity) {
     List<PersistentCollection<?>> running = loads.peek();
-    EntityEntry entry = running == null ? null : context().getEntry(entity);
-    if (running != null && entry != null && entry.getPersister().hasCollections()) {
-      addCollections(entry.getPersister().getPropertyTypes(), entity, running);
+    boolean isFiltered = session.getLoadQueryInfluencers().hasEnabledFilters();
+    EntityEntry entry = running != null || isFiltered ? context().getEntry(entity) : null;
+    if (entry == null || !entry.getPersister().hasCollections()) {
+      return;
+    }
+    List<PersistentCollection<?>> collections = new ArrayList<>();
+    addCollections(entry.getPersister().getPropertyTypes(), entity, collections);
+    if (running != null) {
+      running.addAll(collections);
+    } else {
+      // A query may have fetched them under these filters.
+      collections.stream()
+          .map(context()::getCollectionEntry)
+          .filter(Objects::nonNull)
+          .forEach(notes::loaded);
     }
   }
 

@@ -34,6 +34,9 @@ final class Writes {
   /** What the caller had not changed; after the body, only what the body has changed of that. */
   private final Set<Object> leftToBody = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** What the caller had changed when it was made current, also in a collection. */
+  private final Set<EntityEntry> changedByCaller = HeldCall.entries();
+
   /** The attributes that the caller and another transaction have changed, with their watches. */
   private final IdentityHashMap<Clash, BooleanSupplier> clashes = new IdentityHashMap<>();
 
@@ -56,6 +59,17 @@ final class Writes {
     if (!held.values.isChanged(entity)) {
       leftToBody.add(entity);
     }
+    EntityEntry entry = context.getEntry(entity);
+    if (held.values.awaitsFlush(entity, entry)) {
+      changedByCaller.add(entry);
+    }
+  }
+
+  boolean isChangedByCaller(Object entity, EntityEntry entry) {
+    return (changedByCaller.contains(entry)
+            || !(call.current.contains(entry) || call.own.contains(entry)))
+        && entry.isExistsInDatabase()
+        && held.values.awaitsFlush(entity, entry);
   }
 
   void afterBody() {
@@ -107,6 +121,10 @@ final class Writes {
     for (Difference found :
         call.rereading.compare(
             entity, row, all -> Values.has(changed, all) && overwritesRows(all))) {
+      // Under the lock, an equal value is one that the body has also written by its own SQL.
+      if (found instanceof Clash clash && clash.isEqual() && call.current.contains(entry)) {
+        continue;
+      }
       if (call.isLocked && (isUnseen ? found.isForeign() : isByBody && !(found instanceof Old))) {
         throw overwrites(found);
       } else if (found instanceof Old old && entry.getStatus() == Status.MANAGED) {
@@ -146,7 +164,8 @@ final class Writes {
             () -> {
               BooleanSupplier isChanged = clash.watch().get();
               return () -> entry.equals(context.getEntry(entity)) && isChanged.getAsBoolean();
-            });
+            },
+            clash.isEqual());
     clashes.put(whileHeld, whileHeld.watch().get());
   }
 
@@ -167,7 +186,7 @@ final class Writes {
 
   IllegalStateException overwrites(Difference found) {
     return call.failsWrite(
-        "it would overwrite what another transaction has written to "
+        "it would overwrite what another transaction or its own SQL has written to "
             + found.name()
             + ", which was loaded before the lock");
   }

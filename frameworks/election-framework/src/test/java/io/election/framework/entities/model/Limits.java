@@ -97,7 +97,16 @@ final class Limits {
   }
 
   private static boolean staysUnread(Program program, Call call) {
-    return program.has(Trait.LARGE) || program.has(Trait.READ_ONLY) || lacksRows(program, call);
+    return program.has(Trait.LARGE)
+        || program.has(Trait.READ_ONLY)
+        || lacksRows(program, call)
+        || hasOldCollection(program, call);
+  }
+
+  /** A filter hides one of the lines that the caller has inserted. */
+  private static boolean hasOldCollection(Program program, Call call) {
+    return rivalsUpTo(program, call).stream().anyMatch(Change::concernsCollection)
+        || (program.has(Trait.FILTERED) && program.callerGets() == Way.CREATED);
   }
 
   private static boolean hasOldVersion(Program program, Call call) {
