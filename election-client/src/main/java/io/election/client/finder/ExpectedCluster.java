@@ -19,7 +19,7 @@ public final class ExpectedCluster {
   /** For a command, which leads nothing. */
   public static final ExpectedCluster ANY = new ExpectedCluster(null, false, () -> null);
 
-  /** The longest wait of a {@link FirstSearch} for further answers after the first. */
+  /** The longest wait of a {@link FirstAttach} for further answers after the first. */
   final Duration longestWait;
 
   private final @Nullable String id;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * stops at the first answer of a leader or when the search {@linkplain #isOver is over}. It asks
  * for the next attempt after every outcome, also of another search of the same finder.
  */
-public sealed class LeaderSearch permits FirstSearch {
+public sealed class LeaderSearch permits FirstAttach {
 
   private static final Comparator<Address> LEAST_RECENT =
       Comparator.comparingLong(address -> address.lastAttempt);

@@ -3,7 +3,7 @@ package io.election.simulator;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.client.finder.ExpectedCluster;
-import io.election.client.finder.FirstSearch;
+import io.election.client.finder.FirstAttach;
 import io.election.client.finder.LeaderFinder;
 import io.election.client.finder.LeaderSearch;
 import io.election.client.finder.LeaderSearch.Attempt;
@@ -71,7 +71,7 @@ final class FinderLine implements ClientLine {
     long now = clock.read();
     long next = Long.MAX_VALUE;
     for (Request request : List.copyOf(requests)) {
-      if (request.search instanceof FirstSearch first
+      if (request.search instanceof FirstAttach first
           && first.countIfDue(now)
           && !requests.contains(request)) {
         continue;
@@ -123,7 +123,7 @@ final class FinderLine implements ClientLine {
             readMembers(reply.membersVersion());
           }
         };
-    if (request.search instanceof FirstSearch first && reply.response() != null) {
+    if (request.search instanceof FirstAttach first && reply.response() != null) {
       first.heard(attempt, reply.identity(), now, report);
     } else {
       report.run();

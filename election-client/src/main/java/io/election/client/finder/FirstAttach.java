@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Its driver passes each answer of a node to {@link #heard}, and calls {@link #countIfDue}
  * before it asks for the next attempt.
  */
-public final class FirstSearch extends LeaderSearch {
+public final class FirstAttach extends LeaderSearch {
 
   private final ExpectedCluster cluster;
   private final List<Address> given;
@@ -40,7 +40,7 @@ public final class FirstSearch extends LeaderSearch {
 
   private record Held(Attempt attempt, Runnable report) {}
 
-  FirstSearch(LeaderFinder finder, ExpectedCluster cluster, long nowNanos) {
+  FirstAttach(LeaderFinder finder, ExpectedCluster cluster, long nowNanos) {
     super(finder, 0, nowNanos);
     this.cluster = cluster;
     this.given = finder.addresses().stream().filter(address -> address.isGiven).toList();

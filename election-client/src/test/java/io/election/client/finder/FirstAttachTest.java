@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rule K23 in virtual time: what the comparison of a client's URLs costs, and whom it awaits. */
-class FirstSearchTest {
+class FirstAttachTest {
 
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
@@ -34,7 +34,7 @@ class FirstSearchTest {
           continue;
         }
         long plain = answerAt(new LeaderFinder(given(urls), patience).search(0, 0), leader, silent);
-        FirstSearch first = search(ExpectedCluster.at(given(urls), null), urls, patience);
+        FirstAttach first = search(ExpectedCluster.at(given(urls), null), urls, patience);
 
         assertThat(answerAt(first, leader, silent))
             .as("leader %d, silent %d", leader, silent)
@@ -45,7 +45,7 @@ class FirstSearchTest {
 
   @Test
   void aMajorityDoesNotWaitForASilentNode() {
-    FirstSearch search = search(ExpectedCluster.at(given(3), null), 3, Duration.ofSeconds(1));
+    FirstAttach search = search(ExpectedCluster.at(given(3), null), 3, Duration.ofSeconds(1));
 
     assertThat(answerAt(search, 2, 0)).isEqualTo(ROUND_TRIP);
   }
@@ -53,7 +53,7 @@ class FirstSearchTest {
   @Test
   void theWaitCountsFromTheFirstAnswer() {
     ExpectedCluster cluster = ExpectedCluster.at(given(3), null);
-    FirstSearch search = search(cluster, 3, Duration.ofSeconds(2));
+    FirstAttach search = search(cluster, 3, Duration.ofSeconds(2));
     List<Attempt> attempts = attempts(search, 0);
 
     search.heard(attempts.get(0), "theirs", 1_500 * MILLI, () -> {});
@@ -67,7 +67,7 @@ class FirstSearchTest {
 
   @Test
   void urlsThatFailedBeforeTheFirstAnswerAreAskedAgain() {
-    FirstSearch search = search(ExpectedCluster.at(given(3), null), 3, Duration.ofSeconds(1));
+    FirstAttach search = search(ExpectedCluster.at(given(3), null), 3, Duration.ofSeconds(1));
     List<Attempt> attempts = attempts(search, 0);
     search.failed(attempts.get(1), MILLI);
     search.failed(attempts.get(2), MILLI);
@@ -83,7 +83,7 @@ class FirstSearchTest {
   @Test
   void nodesWithoutAnIdentityDoNotCount() {
     ExpectedCluster cluster = ExpectedCluster.at(given(3), null);
-    FirstSearch search = search(cluster, 3, Duration.ofSeconds(1));
+    FirstAttach search = search(cluster, 3, Duration.ofSeconds(1));
     List<Attempt> attempts = attempts(search, 0);
 
     search.heard(attempts.get(0), null, MILLI, () -> {});
@@ -104,7 +104,7 @@ class FirstSearchTest {
     LeaderFinder finder = new LeaderFinder(urls, Duration.ofSeconds(1));
     long now = 0;
     for (String answers : List.of(first, second)) {
-      FirstSearch search = (FirstSearch) finder.searchToAttach(cluster, now);
+      FirstAttach search = (FirstAttach) finder.searchToAttach(cluster, now);
       List<Attempt> attempts = attempts(search, now);
       for (int at = 0; at < answers.length(); at++) {
         String answer = answers.substring(at, at + 1);
@@ -127,7 +127,7 @@ class FirstSearchTest {
     List<Attempt> answered = new ArrayList<>();
     long now = 0;
     while (true) {
-      if (search instanceof FirstSearch first) {
+      if (search instanceof FirstAttach first) {
         first.countIfDue(now);
       }
       if (!answered.isEmpty()) {
@@ -150,7 +150,7 @@ class FirstSearchTest {
           arrival.attempt().url().equals(url(leader))
               ? () -> answered.add(arrival.attempt())
               : () -> search.doesNotLead(arrival.attempt(), url(leader), arrival.nanos());
-      if (search instanceof FirstSearch first) {
+      if (search instanceof FirstAttach first) {
         first.heard(arrival.attempt(), "ours", now, report);
       } else {
         report.run();
@@ -166,12 +166,12 @@ class FirstSearchTest {
     return attempts;
   }
 
-  private static FirstSearch search(ExpectedCluster cluster, int urls, Duration patience) {
-    return (FirstSearch) new LeaderFinder(given(urls), patience).searchToAttach(cluster, 0);
+  private static FirstAttach search(ExpectedCluster cluster, int urls, Duration patience) {
+    return (FirstAttach) new LeaderFinder(given(urls), patience).searchToAttach(cluster, 0);
   }
 
   private static List<URI> given(int urls) {
-    return IntStream.range(0, urls).mapToObj(FirstSearchTest::url).toList();
+    return IntStream.range(0, urls).mapToObj(FirstAttachTest::url).toList();
   }
 
   private static URI url(int index) {
