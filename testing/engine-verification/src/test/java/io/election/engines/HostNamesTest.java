@@ -320,8 +320,11 @@ class HostNamesTest {
       NodeClient.of(URI.create("http://127.0.0.1:" + port)).addMember(2, address, "VOTER");
       second.await(
           () -> {
-            String status = LoggedProcess.run("curl", "-s", "http://" + address + "/election");
-            return status.split("\"VOTER\"", -1).length > 2;
+            String status =
+                LoggedProcess.run("curl", "-s", "http://127.0.0.1:" + port + "/election");
+            // A learner only "becomes" a voter, and only a committed list is surely on disk.
+            return status.split("\"kind\":\"VOTER\"", -1).length > 2
+                && status.contains("\"committed\":true");
           });
 
       second.kill();
