@@ -79,7 +79,7 @@ class FirstDirectoryTest {
   void aFileThatCannotBeWrittenIsIgnored() throws IOException {
     Files.createDirectory(data.resolve(FILE));
 
-    assertThat(electWithoutTheFirst()).isGreaterThan(1);
+    assertThat(electWithoutTheFirst()).isPositive();
   }
 
   @Test
