@@ -27,7 +27,7 @@ import org.hibernate.StatelessSession;
 /** Plays a program once, and notes what it has seen and stored. */
 final class Run {
 
-  /** Who shares the caller's session, and what happens before a body. */
+  /** Says who shares the caller's session, and what happens before a body. */
   enum Mode {
     /** Everybody has a new session and no cache. This defines the right result. */
     SERIAL,
