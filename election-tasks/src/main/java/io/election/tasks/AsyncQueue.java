@@ -38,7 +38,7 @@ final class AsyncQueue {
   }
 
   void add(AsyncCall call) {
-    synchronized (lock.runs()) {
+    try (var _ = lock.runs().enter()) {
       enqueue(call);
     }
     hold.settle();
@@ -54,7 +54,7 @@ final class AsyncQueue {
   /** Blocks the executor's thread until it is the call's turn. */
   void await(AsyncCall call) throws InterruptedException {
     GuardedCall caller = call.caller;
-    synchronized (lock.runs()) {
+    try (var _ = lock.runs().enter()) {
       // It may have lost its place for want of a thread.
       enqueue(call);
       if (call.drainHold != null) {
@@ -83,7 +83,7 @@ final class AsyncQueue {
   @SuppressWarnings("FutureReturnValueIgnored") // An executor's thread waits in finish.
   void remove(AsyncCall call) {
     GuardedCall part;
-    synchronized (lock.runs()) {
+    try (var _ = lock.runs().enter()) {
       running.remove(call);
       dequeue(call);
       part = call.part;
@@ -155,7 +155,7 @@ final class AsyncQueue {
   /** Not under the monitor, since a drain goes on in it. */
   void deliver() {
     List<CompletableFuture<Void>> ended;
-    synchronized (lock.runs()) {
+    try (var _ = lock.runs().enter()) {
       ended = List.copyOf(endedDrainHolds);
       endedDrainHolds.clear();
     }

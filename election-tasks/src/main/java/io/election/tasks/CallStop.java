@@ -35,7 +35,7 @@ public final class CallStop {
   private final GuardedCall call;
 
   // Guarded by this, so that no interrupt reaches a thread that has left the call.
-  private @Nullable Thread thread;
+  private volatile @Nullable Thread thread;
   private @Nullable Runnable cancellation;
   private boolean clearsInterrupt;
 
@@ -235,7 +235,7 @@ public final class CallStop {
     }
   }
 
-  synchronized @Nullable Thread thread() {
+  @Nullable Thread thread() {
     return thread;
   }
 

@@ -7,14 +7,14 @@ class DrainHold {
   final String description;
   final CompletableFuture<Void> end = new CompletableFuture<>();
 
-  private CompletableFuture<Void> released = new CompletableFuture<>();
+  private volatile CompletableFuture<Void> released = new CompletableFuture<>();
 
   DrainHold(String description) {
     this.description = description;
   }
 
   /** Completes when a drain that begins now need not wait any longer. */
-  final synchronized CompletableFuture<Void> released() {
+  final CompletableFuture<Void> released() {
     return released;
   }
 

@@ -9,6 +9,7 @@ import io.election.api.MembersChanged;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.Survival;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.engine.loop.Container;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -32,6 +33,7 @@ final class EventDispatcher {
 
   private static final Logger LOG = QueuedLogger.create();
 
+  private final BargingMonitor monitor = new BargingMonitor();
   private final ListenerFailures failures;
   private final HangingListener hanging;
   private final Container container;
@@ -44,10 +46,10 @@ final class EventDispatcher {
 
   private volatile boolean listenerWaitsForHandOver;
 
-  /** Until somebody listens, an event wakes no thread. Guarded by this. */
+  /** Until somebody listens, an event wakes no thread. Guarded by the monitor. */
   private boolean hasHadListener;
 
-  // What a new listener is told. Guarded by this, and after the first listener of the worker alone.
+  // What a new listener is told. Guarded too, and after the first listener of the worker alone.
   private LeaderChanged lastLeaderChange;
   private @Nullable LeadershipAcquired leadership;
 
@@ -75,7 +77,7 @@ final class EventDispatcher {
    *     holds up the others itself
    */
   CompletableFuture<Void> dispatch(ElectionEvent event) {
-    synchronized (this) {
+    try (var _ = monitor.enter()) {
       if (!hasHadListener) {
         remember(event);
         return CompletableFuture.completedFuture(null);
@@ -117,7 +119,7 @@ final class EventDispatcher {
   Registration subscribe(Consumer<? super ElectionEvent> listener) {
     Subscription subscription =
         new Subscription(lastNumber.incrementAndGet(), Objects.requireNonNull(listener));
-    synchronized (this) {
+    try (var _ = monitor.enter()) {
       hasHadListener = true;
     }
     execute(

@@ -1,6 +1,7 @@
 package io.election.tasks;
 
 import io.election.api.ElectionEvent;
+import io.election.api.thread.internal.BargingMonitor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -10,17 +11,22 @@ final class EventHistory {
 
   private static final int LENGTH = 100;
 
-  private final Deque<ElectionEvent> events = new ArrayDeque<>(LENGTH);
+  private final BargingMonitor monitor = new BargingMonitor();
+  private final Deque<ElectionEvent> events = new ArrayDeque<>();
 
-  synchronized void add(ElectionEvent event) {
-    if (events.size() == LENGTH) {
-      events.removeFirst();
+  void add(ElectionEvent event) {
+    try (var _ = monitor.enter()) {
+      if (events.size() == LENGTH) {
+        events.removeFirst();
+      }
+      events.addLast(event);
     }
-    events.addLast(event);
   }
 
   /** Oldest first. */
-  synchronized List<ElectionEvent> latest() {
-    return List.copyOf(events);
+  List<ElectionEvent> latest() {
+    try (var _ = monitor.enter()) {
+      return List.copyOf(events);
+    }
   }
 }

@@ -156,7 +156,7 @@ final class NameHold {
   }
 
   private void withdrawn(CallRequest request) {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       dequeue(request);
     }
     lock.campaign.wake();
@@ -168,7 +168,7 @@ final class NameHold {
    * @return whether it waits for a transaction now, and did not before
    */
   boolean keepForTransaction() {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       if (transaction != null || state == State.ENDED) {
         return false;
       }
@@ -187,7 +187,7 @@ final class NameHold {
   }
 
   private void setTransaction(@Nullable Object thread) {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       lock.holds.unshare(this, transaction);
       transaction = thread;
       if (excludesOthers()) {
@@ -199,7 +199,7 @@ final class NameHold {
 
   /** Begins a call inside another one. Returns null if that and all its inner calls have ended. */
   @Nullable GuardedCall inner(GuardedCall around, Election same, String description) {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       if (!serves(around)) {
         return null;
       }
@@ -211,7 +211,7 @@ final class NameHold {
 
   /** Returns whether the outermost call around this one, or any call inside that, goes on. */
   boolean serves(GuardedCall call) {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       return calls.stream()
           .anyMatch(each -> each.outermost.equals(call.outermost) && !each.hasEnded());
     }
@@ -219,7 +219,7 @@ final class NameHold {
 
   /** Returns whether it serves a call, or has asynchronous calls that wait. */
   boolean hasWorkOf(GuardedCall call) {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       return serves(call) || asyncCalls.keepsName();
     }
   }
@@ -232,7 +232,7 @@ final class NameHold {
 
   /** Returns whether the name is held for this call, or for its transaction. */
   boolean covers(GuardedCall call) {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       return serves(call) || (transaction != null && state != State.ENDED);
     }
   }
@@ -244,7 +244,7 @@ final class NameHold {
   }
 
   private void ended(GuardedCall call) {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       calls.remove(call);
       if (calls.stream().anyMatch(other -> !other.stop.isCancelled())) {
         return;
@@ -255,7 +255,7 @@ final class NameHold {
 
   /** Begins the next sibling or ends the hold, if that is due. */
   void settle() {
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       goOn();
     }
     Long since = state == State.ENDED ? heldNanos.getAndSet(null) : null;
@@ -336,7 +336,7 @@ final class NameHold {
     List<CallRequest> due;
     List<GuardedCall> stopped;
     CompletableFuture<Void> awaited;
-    synchronized (monitor) {
+    try (var _ = monitor.enter()) {
       due = List.copyOf(answered);
       stopped = toStop;
       toStop = List.of();
@@ -345,7 +345,7 @@ final class NameHold {
     for (CallRequest request : due) {
       GuardedCall call = Objects.requireNonNull(request.decided);
       boolean isUnwanted = !request.answer.complete(call) && request.answer.isCancelled();
-      synchronized (monitor) {
+      try (var _ = monitor.enter()) {
         answered.remove(request);
       }
       if (isUnwanted) {

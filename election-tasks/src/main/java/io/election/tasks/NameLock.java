@@ -81,14 +81,14 @@ public final class NameLock {
 
   /** Returns whether a call holds the name or waits for it. */
   public boolean hasCalls() {
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       return holds.excludeOthers();
     }
   }
 
   /** Returns the direct call that has the name. */
   public Optional<HoldingCall> holding() {
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       return holds.awake().stream().flatMap(hold -> hold.holding().stream()).findFirst();
     }
   }
@@ -118,7 +118,7 @@ public final class NameLock {
 
   /** Y8: returns whether other work has the name, or this replica leaves it to others for now. */
   boolean isBusy() {
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       // An old sighting counts too: it costs only round trips, and a slow server has no fresh one.
       return isHeldHere()
           || turns.restNanos(campaign.nanos()) > 0
@@ -131,7 +131,7 @@ public final class NameLock {
 
   /** Completes in the next turn that finds the name {@linkplain #isBusy busy}. */
   CompletableFuture<Void> whenBusy() {
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       if (isBusy()) {
         campaign.wake();
       }
@@ -142,7 +142,7 @@ public final class NameLock {
 
   /** Returns whether the calling thread's transaction has the name from an earlier call. */
   boolean isKeptForTransaction() {
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       return holds.isKeptFor(campaign.caller());
     }
   }
@@ -153,7 +153,7 @@ public final class NameLock {
   boolean add(CallRequest request, @Nullable Object context) {
     NameHold hold;
     boolean followsSibling;
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       hold = holds.ofSiblings(campaign.caller(), context).orElseGet(() -> newHold(context));
       followsSibling = hold.add(request);
     }
@@ -178,7 +178,7 @@ public final class NameLock {
     long nanos;
     // Read once: a rest that has ended since would leave the lock idle without a request.
     long now;
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       now = campaign.nanos();
       askIfNeeded(now);
       holds.advance(now);
@@ -187,7 +187,7 @@ public final class NameLock {
       nanos = watchHolder(open, now);
     }
     open.forEach(NameHold::deliver);
-    synchronized (runs) {
+    try (var _ = runs.enter()) {
       // After the answers, so that no call takes its own grant for a rival's.
       if (foundBusy != null && isBusy()) {
         foundBusy.complete(null);

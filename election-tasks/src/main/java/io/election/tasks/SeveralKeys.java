@@ -231,7 +231,6 @@ public final class SeveralKeys implements LockRequest {
   }
 
   /** Waits for its admission. Returns the refusal, or null. */
-  @SuppressWarnings("ThreadPriorityCheck") // The yield only makes a delay less likely.
   private @Nullable GuardedCall queue(Waiter waiter) {
     NameLock lock = sets.anyLock;
     if (lock != null && !waiter.mayWait(lock)) {
@@ -240,11 +239,6 @@ public final class SeveralKeys implements LockRequest {
     }
     long since = waiter.nanos();
     GuardedCall refusal = place.enter().isDone() ? null : awaitAdmission(waiter);
-    if (first == null && Thread.currentThread().isVirtual()) {
-      // A crowd that is starting goes first. Java 25 may promise a monitor of the client to a
-      // thread that waits for a carrier behind that crowd, and the renewals would wait with it.
-      Thread.yield();
-    }
     if (first == null) {
       earlierNanos = waiter.nanos() - since;
     } else if (wait == null) {

@@ -1,5 +1,6 @@
 package io.election.tasks;
 
+import io.election.api.thread.internal.BargingMonitor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ public final class SuspensionAwareClock implements LongSupplier {
 
   private static final Path UPTIME = Path.of("/proc/uptime");
 
+  private final BargingMonitor monitor = new BargingMonitor();
   private final LongSupplier monotonicNanos;
   private final LongSupplier wallMillis;
   private final Supplier<OptionalLong> bootNanos;
@@ -68,20 +70,22 @@ public final class SuspensionAwareClock implements LongSupplier {
     return monotonic - originNanos + suspendedNanos;
   }
 
-  private synchronized void lookForSuspension() {
-    // Before the boot clock: a suspension between the two is then found at the next reading.
-    long wallAhead = wallAhead(monotonicNanos.getAsLong());
-    if (bootAheadAtStart.isPresent()) {
-      OptionalLong bootAhead = bootAhead();
-      if (bootAhead.isEmpty()) {
-        return;
+  private void lookForSuspension() {
+    try (var _ = monitor.enter()) {
+      // Before the boot clock: a suspension between the two is then found at the next reading.
+      long wallAhead = wallAhead(monotonicNanos.getAsLong());
+      if (bootAheadAtStart.isPresent()) {
+        OptionalLong bootAhead = bootAhead();
+        if (bootAhead.isEmpty()) {
+          return;
+        }
+        long slept = bootAhead.getAsLong() - bootAheadAtStart.getAsLong();
+        if (slept - suspendedNanos >= NOTICEABLE_NANOS) {
+          suspendedNanos = slept;
+        }
       }
-      long slept = bootAhead.getAsLong() - bootAheadAtStart.getAsLong();
-      if (slept - suspendedNanos >= NOTICEABLE_NANOS) {
-        suspendedNanos = slept;
-      }
+      wallAheadNanos = wallAhead;
     }
-    wallAheadNanos = wallAhead;
   }
 
   private long wallAhead(long monotonic) {

@@ -2,8 +2,9 @@ package io.election.tasks;
 
 import io.election.api.thread.DaemonThreads;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** One thread that does what it is given, in order. It never keeps the process alive. */
@@ -16,7 +17,9 @@ public final class Worker implements AutoCloseable {
   }
 
   Worker(ThreadFactory factory) {
-    this.thread = Executors.newSingleThreadExecutor(factory);
+    // S7: this queue has no lock that a virtual thread could wait for.
+    this.thread =
+        new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedTransferQueue<>(), factory);
   }
 
   /**

@@ -2,12 +2,14 @@ package io.election.api.log;
 
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
+import io.election.api.thread.internal.BargingMonitor;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -25,17 +27,19 @@ public final class LogQueue {
   private static final int LINE_BYTES = 128;
 
   private static final Duration FLUSH_LIMIT = Duration.ofSeconds(1);
+  private static final long FLUSH_LOOK_NANOS = 200_000;
 
   /** An idle thread ends, so that it keeps no class loader of a stopped application alive. */
   private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
 
   private static final LogQueue SHARED = new LogQueue(CAPACITY_BYTES, LogQueue::reportDropped);
 
+  private final BargingMonitor monitor = new BargingMonitor();
   private final long capacityBytes;
   private final LongConsumer reporter;
   private final Consumer<Thread> starter;
 
-  // Guarded by this, which is never held while a line is written.
+  // Guarded by the monitor, which is never held while a line is written.
   private final Deque<Line> lines = new ArrayDeque<>();
   private final Deque<Runnable> nested = new ArrayDeque<>();
   private @Nullable Thread writer;
@@ -43,7 +47,8 @@ public final class LogQueue {
   private long dropped;
   private long unreported;
   private long added;
-  private long written;
+
+  private final AtomicLong written = new AtomicLong();
 
   private record Line(Runnable write, long bytes, long droppedBefore) {}
 
@@ -83,16 +88,18 @@ public final class LogQueue {
    * @param bytes the memory that the line keeps
    * @param write writes the line, and may block
    */
-  public synchronized void add(long bytes, Runnable write) {
-    if (isWriter()) {
-      // A log handler writes to a queued stream. The text keeps the place of its line, and is
-      // written when the handler has released its lock.
-      nested.add(write);
-    } else if (waitingBytes > 0 && waitingBytes + LINE_BYTES + bytes > capacityBytes) {
-      dropped++;
-      unreported++;
-    } else {
-      enqueue(write, LINE_BYTES + bytes);
+  public void add(long bytes, Runnable write) {
+    try (var _ = monitor.enter()) {
+      if (isWriter()) {
+        // A log handler writes to a queued stream. The text keeps the place of its line, and is
+        // written when the handler has released its lock.
+        nested.add(write);
+      } else if (waitingBytes > 0 && waitingBytes + LINE_BYTES + bytes > capacityBytes) {
+        dropped++;
+        unreported++;
+      } else {
+        enqueue(write, LINE_BYTES + bytes);
+      }
     }
   }
 
@@ -104,7 +111,7 @@ public final class LogQueue {
     if (writer == null) {
       writer = startWriter();
     }
-    notifyAll();
+    LockSupport.unpark(writer);
   }
 
   /** Returns null at the limit of threads, which must not end the caller. The next line retries. */
@@ -120,8 +127,10 @@ public final class LogQueue {
   }
 
   /** Returns how many lines were dropped so far. */
-  public synchronized long dropped() {
-    return dropped;
+  public long dropped() {
+    try (var _ = monitor.enter()) {
+      return dropped;
+    }
   }
 
   /** Waits until the lines that were added so far are written, for one second at most. */
@@ -134,19 +143,18 @@ public final class LogQueue {
    *
    * @return false if the limit has passed first, or the thread was interrupted
    */
-  public synchronized boolean flush(Duration limit) {
-    long target = added;
-    long end = System.nanoTime() + limit.toNanos();
-    try {
-      for (long left = limit.toNanos();
-          written < target && left > 0;
-          left = end - System.nanoTime()) {
-        TimeUnit.NANOSECONDS.timedWait(this, left);
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+  public boolean flush(Duration limit) {
+    long target;
+    try (var _ = monitor.enter()) {
+      target = added;
     }
-    return written >= target;
+    long end = System.nanoTime() + limit.toNanos();
+    while (written.get() < target
+        && end - System.nanoTime() > 0
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(FLUSH_LOOK_NANOS);
+    }
+    return written.get() >= target;
   }
 
   /**
@@ -156,14 +164,14 @@ public final class LogQueue {
   public void flushAndEndThread() {
     flush();
     Thread idle;
-    synchronized (this) {
+    try (var _ = monitor.enter()) {
       idle = writer;
-      if (idle == null || written < added) {
+      if (idle == null || written.get() < added) {
         return;
       }
       writer = null;
-      notifyAll();
     }
+    LockSupport.unpark(idle);
     try {
       idle.join(FLUSH_LIMIT.toMillis());
     } catch (InterruptedException interrupted) {
@@ -207,40 +215,40 @@ public final class LogQueue {
   }
 
   /** Returns null if the thread is to end. */
-  private synchronized @Nullable Line next() {
+  private @Nullable Line next() {
     long end = System.nanoTime() + IDLE_LIMIT.toNanos();
-    for (long left = IDLE_LIMIT.toNanos();
-        lines.isEmpty() && isWriter() && left > 0;
-        left = end - System.nanoTime()) {
-      try {
-        TimeUnit.NANOSECONDS.timedWait(this, left);
-      } catch (InterruptedException interrupted) {
-        break;
+    while (true) {
+      try (var _ = monitor.enter()) {
+        if (!isWriter()) {
+          return null;
+        } else if (!lines.isEmpty()) {
+          return lines.poll();
+        } else if (end - System.nanoTime() <= 0 || Thread.interrupted()) {
+          writer = null;
+          return null;
+        }
       }
+      LockSupport.parkNanos(this, end - System.nanoTime());
     }
-    if (!isWriter()) {
-      return null;
-    }
-    if (lines.isEmpty()) {
-      writer = null;
-    }
-    return lines.poll();
   }
 
   private boolean isWriter() {
     return Thread.currentThread().equals(writer);
   }
 
-  private synchronized @Nullable Runnable nextNested() {
-    return nested.poll();
+  private @Nullable Runnable nextNested() {
+    try (var _ = monitor.enter()) {
+      return nested.poll();
+    }
   }
 
-  private synchronized void finish(Line line) {
-    waitingBytes -= line.bytes();
-    written++;
-    if (lines.isEmpty() && unreported > 0) {
-      enqueue(() -> {}, LINE_BYTES);
+  private void finish(Line line) {
+    try (var _ = monitor.enter()) {
+      waitingBytes -= line.bytes();
+      written.incrementAndGet();
+      if (lines.isEmpty() && unreported > 0) {
+        enqueue(() -> {}, LINE_BYTES);
+      }
     }
-    notifyAll();
   }
 }

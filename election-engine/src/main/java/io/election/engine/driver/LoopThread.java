@@ -65,7 +65,8 @@ final class LoopThread {
 
   /** Runs a delivery to the driver, and then the election's turn if no other thread is about to. */
   void deliverAndTurn(Runnable delivery) {
-    if (turn.isHeldByCurrentThread() || !turn.tryLock()) {
+    // S7: a virtual thread could lose its carrier in the middle of the turn.
+    if (Thread.currentThread().isVirtual() || turn.isHeldByCurrentThread() || !turn.tryLock()) {
       delivery.run();
       return;
     }

@@ -87,6 +87,13 @@ class LoopThreadTest {
   }
 
   @Test
+  void virtualThreadLeavesTheTurnToTheLoop() {
+    Thread.startVirtualThread(this::deliver);
+
+    assertThat(Awaiting.next(steppers)).isSameAs(own);
+  }
+
+  @Test
   void nobodyStandsInForAThreadThatIsLate() {
     clock.advance(Duration.ofDays(2));
 

@@ -22,7 +22,7 @@ final class PeerHealth implements ObservedTransport.Observer {
   /** By address, since a silent peer is called at two in turn. */
   private final Map<String, String> logged = new ConcurrentHashMap<>();
 
-  private Totals totals = new Totals(0, 0, 0);
+  private volatile Totals totals = new Totals(0, 0, 0);
   private long lastPreVoteRound;
 
   /**
@@ -73,7 +73,7 @@ final class PeerHealth implements ObservedTransport.Observer {
     totals = new Totals(campaigns, totals.calls() + 1, timeouts);
   }
 
-  synchronized Totals totals() {
+  Totals totals() {
     return totals;
   }
 }

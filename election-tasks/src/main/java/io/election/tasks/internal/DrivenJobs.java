@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.api.thread.internal.BargingMonitor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,51 +18,65 @@ final class DrivenJobs {
 
   private record Place(String id, Group group) {}
 
+  private final BargingMonitor monitor = new BargingMonitor();
+
   private final Map<ScheduledJob, Place> places = new LinkedHashMap<>();
   private final Map<String, List<ScheduledJob>> byId = new HashMap<>();
   private final Map<Group, Set<ScheduledJob>> groups = new LinkedHashMap<>();
 
-  synchronized void add(ScheduledJob job) {
-    remove(job);
-    Group group = new Group(job.spec().election(), job.timer.marks());
-    places.put(job, new Place(job.id(), group));
-    groups.computeIfAbsent(group, key -> new LinkedHashSet<>()).add(job);
-    byId.computeIfAbsent(job.id(), id -> new ArrayList<>(1)).add(job);
-  }
-
-  synchronized void remove(ScheduledJob job) {
-    Place place = places.remove(job);
-    if (place != null) {
-      groups.computeIfPresent(
-          place.group(), (key, same) -> same.remove(job) && same.isEmpty() ? null : same);
-      byId.computeIfPresent(
-          place.id(), (id, same) -> same.remove(job) && same.isEmpty() ? null : same);
+  void add(ScheduledJob job) {
+    try (var _ = monitor.enter()) {
+      remove(job);
+      Group group = new Group(job.spec().election(), job.timer.marks());
+      places.put(job, new Place(job.id(), group));
+      groups.computeIfAbsent(group, key -> new LinkedHashSet<>()).add(job);
+      byId.computeIfAbsent(job.id(), id -> new ArrayList<>(1)).add(job);
     }
   }
 
-  synchronized boolean isEmpty() {
-    return places.isEmpty();
+  void remove(ScheduledJob job) {
+    try (var _ = monitor.enter()) {
+      Place place = places.remove(job);
+      if (place != null) {
+        groups.computeIfPresent(
+            place.group(), (key, same) -> same.remove(job) && same.isEmpty() ? null : same);
+        byId.computeIfPresent(
+            place.id(), (id, same) -> same.remove(job) && same.isEmpty() ? null : same);
+      }
+    }
   }
 
-  synchronized List<ScheduledJob> all() {
-    return List.copyOf(places.keySet());
+  boolean isEmpty() {
+    try (var _ = monitor.enter()) {
+      return places.isEmpty();
+    }
   }
 
-  synchronized List<ScheduledJob> withId(String id) {
-    return List.copyOf(byId.getOrDefault(id, List.of()));
+  List<ScheduledJob> all() {
+    try (var _ = monitor.enter()) {
+      return List.copyOf(places.keySet());
+    }
+  }
+
+  List<ScheduledJob> withId(String id) {
+    try (var _ = monitor.enter()) {
+      return List.copyOf(byId.getOrDefault(id, List.of()));
+    }
   }
 
   /** Returns about so many jobs whose turn it is. Each group gets its share, rounded up. */
-  synchronized List<ScheduledJob> takeTurns(int most) {
-    List<ScheduledJob> taken = new ArrayList<>();
-    for (Set<ScheduledJob> group : groups.values()) {
-      long share = ((long) most * group.size() + places.size() - 1) / places.size();
-      for (ScheduledJob job : group.stream().limit(share).toList()) {
-        group.remove(job);
-        group.add(job);
-        taken.add(job);
+  List<ScheduledJob> takeTurns(int most) {
+    try (var _ = monitor.enter()) {
+      List<ScheduledJob> taken = new ArrayList<>();
+      for (Set<ScheduledJob> group : groups.values()) {
+        long share = ((long) most * group.size() + places.size() - 1) / places.size();
+        for (ScheduledJob job : group.stream().limit(share).toList()) {
+          group.remove(job);
+          group.add(job);
+          taken.add(job);
+        }
       }
+      return taken;
     }
-    return taken;
   }
 }

@@ -3,6 +3,7 @@ package io.election.tasks.internal;
 import io.election.api.Election;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.KeyedNames;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSettings;
 import io.election.tasks.schedule.JobSpec;
@@ -55,6 +56,8 @@ public final class JobSet {
   volatile Supplier<CompletableFuture<Boolean>> hasOtherRunner =
       () -> CompletableFuture.completedFuture(false);
 
+  private final BargingMonitor monitor = new BargingMonitor();
+
   private final Runnable wake;
   private final long startNanos;
   private final Queue<ScheduledJob> jobs = new ConcurrentLinkedQueue<>();
@@ -65,7 +68,7 @@ public final class JobSet {
   /** By the declared election, the open jobs whose record no driver reads yet. */
   private final Map<String, Set<ScheduledJob>> expected = new ConcurrentHashMap<>();
 
-  /** The schedules of each method. Guarded by this. */
+  /** The schedules of each method. Guarded by the monitor. */
   private final Map<Object, List<ScheduledJob>> byMethod = new HashMap<>();
 
   private final AtomicBoolean hasReportedNoStore = new AtomicBoolean();
@@ -109,7 +112,7 @@ public final class JobSet {
       Consumer<JobEvent> listener) {
     KeyedNames.requireNoKey(spec.election(), "the election of a job");
     ScheduledJob job;
-    synchronized (this) {
+    try (var _ = monitor.enter()) {
       List<ScheduledJob> siblings =
           byMethod.computeIfAbsent(timer.method(), method -> new ArrayList<>());
       ScheduledJob sibling = siblings.isEmpty() ? null : siblings.get(0);
@@ -141,10 +144,12 @@ public final class JobSet {
   }
 
   /** Returns a schedule that is not closed, by its {@link JobTimer#method}. */
-  public synchronized Optional<ScheduledJob> ofMethod(Object method) {
-    return byMethod.getOrDefault(method, List.of()).stream()
-        .filter(job -> !job.isClosed())
-        .findFirst();
+  public Optional<ScheduledJob> ofMethod(Object method) {
+    try (var _ = monitor.enter()) {
+      return byMethod.getOrDefault(method, List.of()).stream()
+          .filter(job -> !job.isClosed())
+          .findFirst();
+    }
   }
 
   /** To be called when the application has started, so that no catch-up finds it half ready. */
@@ -214,18 +219,22 @@ public final class JobSet {
         : Math.max(0, Math.min(next - now(), LOOK_NANOS));
   }
 
-  private synchronized int turns() {
-    return byMethod.size() <= MANY_JOBS ? 1 : byMethod.size() / LOOKS_OF_MANY;
+  private int turns() {
+    try (var _ = monitor.enter()) {
+      return byMethod.size() <= MANY_JOBS ? 1 : byMethod.size() / LOOKS_OF_MANY;
+    }
   }
 
-  private synchronized void remove(ScheduledJob job) {
-    looks.cancel(job);
-    if (!jobs.remove(job)) {
-      return;
+  private void remove(ScheduledJob job) {
+    try (var _ = monitor.enter()) {
+      looks.cancel(job);
+      if (!jobs.remove(job)) {
+        return;
+      }
+      job.leaveSiblings();
+      Objects.requireNonNull(byMethod.get(job.method)).remove(job);
+      byMethod.remove(job.method, List.of());
     }
-    job.leaveSiblings();
-    Objects.requireNonNull(byMethod.get(job.method)).remove(job);
-    byMethod.remove(job.method, List.of());
   }
 
   /** The page shows an id with its election. Removing that here would change released records. */

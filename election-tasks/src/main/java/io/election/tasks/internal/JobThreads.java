@@ -3,6 +3,7 @@ package io.election.tasks.internal;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.api.thread.internal.ContextLoader;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,22 +85,29 @@ public final class JobThreads implements JobPlatform {
     private final String name;
     private final LongSupplier step;
 
-    // Guarded by this.
-    private boolean isWoken;
-    private boolean hasThread;
+    private final BargingMonitor monitor = new BargingMonitor();
+
+    // Written under the monitor.
+    private volatile boolean isWoken;
+    private @Nullable Thread thread;
 
     Loop(String name, LongSupplier step) {
       this.name = name;
       this.step = step;
     }
 
-    synchronized void wake() {
-      isWoken = true;
-      notifyAll();
-      if (!hasThread) {
-        callers.setKeepAliveTime(10, TimeUnit.SECONDS);
-        newThread(name, Survival.ofLoop(LOG, this::run)).start();
-        hasThread = true;
+    void wake() {
+      try (var _ = monitor.enter()) {
+        boolean wasWoken = isWoken;
+        isWoken = true;
+        if (thread == null) {
+          callers.setKeepAliveTime(10, TimeUnit.SECONDS);
+          Thread fresh = newThread(name, Survival.ofLoop(LOG, this::run));
+          fresh.start();
+          thread = fresh;
+        } else if (!wasWoken) {
+          LockSupport.unpark(thread);
+        }
       }
     }
 
@@ -110,22 +119,22 @@ public final class JobThreads implements JobPlatform {
     }
 
     /** Returns false if the thread ends. */
-    private synchronized boolean pause(long nanos) {
-      if (nanos == UNTIL_WOKEN && !isWoken) {
-        callers.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
-        hasThread = false;
-        return false;
-      }
+    private boolean pause(long nanos) {
       long end = System.nanoTime() + nanos;
-      while (!isWoken && end - System.nanoTime() > 0) {
-        try {
-          TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-        } catch (InterruptedException ignored) {
-          // Only the end of its jobs ends this thread.
-        }
+      while (nanos != UNTIL_WOKEN && !isWoken && end - System.nanoTime() > 0) {
+        LockSupport.parkNanos(this, end - System.nanoTime());
+        // Only the end of its jobs ends this thread.
+        Thread.interrupted();
       }
-      isWoken = false;
-      return true;
+      try (var _ = monitor.enter()) {
+        if (nanos == UNTIL_WOKEN && !isWoken) {
+          callers.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+          thread = null;
+          return false;
+        }
+        isWoken = false;
+        return true;
+      }
     }
   }
 }

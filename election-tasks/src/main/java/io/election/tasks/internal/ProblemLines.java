@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.api.thread.internal.BargingMonitor;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,9 +16,11 @@ final class ProblemLines {
   private static final int MOST_NAMED = 10;
   private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  private final BargingMonitor monitor = new BargingMonitor();
+
   private final JobPlatform platform;
 
-  // Of the present period, and guarded by this.
+  // Of the present period, and guarded by the monitor.
   private final Set<String> named = new HashSet<>();
   private long beganNanos;
   private int troubled;
@@ -29,16 +32,20 @@ final class ProblemLines {
   }
 
   /** Returns whether the log may name this job now. */
-  synchronized boolean admits(String id) {
-    beginIfIdle();
-    return named.contains(id) || (named.size() < MOST_NAMED && named.add(id));
+  boolean admits(String id) {
+    try (var _ = monitor.enter()) {
+      beginIfIdle();
+      return named.contains(id) || (named.size() < MOST_NAMED && named.add(id));
+    }
   }
 
   /** Counts a job that was not admitted, when its problem begins or ends. */
-  synchronized void count(boolean hasProblem) {
-    beginIfIdle();
-    troubled += hasProblem ? 1 : 0;
-    recovered += hasProblem ? 0 : 1;
+  void count(boolean hasProblem) {
+    try (var _ = monitor.enter()) {
+      beginIfIdle();
+      troubled += hasProblem ? 1 : 0;
+      recovered += hasProblem ? 0 : 1;
+    }
   }
 
   private void beginIfIdle() {
@@ -49,22 +56,24 @@ final class ProblemLines {
   }
 
   /** Writes the counts if their period has ended. */
-  synchronized void report() {
-    if (platform.nanos() - beganNanos < PERIOD_NANOS) {
-      return;
+  void report() {
+    try (var _ = monitor.enter()) {
+      if (platform.nanos() - beganNanos < PERIOD_NANOS) {
+        return;
+      }
+      if (troubled + recovered > 0) {
+        platform.log(
+            troubled > 0 ? Level.WARNING : Level.INFO,
+            "further jobs that became overdue or could not run: "
+                + troubled
+                + "; that are on schedule again: "
+                + recovered
+                + ". The overview of jobs names them",
+            null);
+      }
+      named.clear();
+      troubled = 0;
+      recovered = 0;
     }
-    if (troubled + recovered > 0) {
-      platform.log(
-          troubled > 0 ? Level.WARNING : Level.INFO,
-          "further jobs that became overdue or could not run: "
-              + troubled
-              + "; that are on schedule again: "
-              + recovered
-              + ". The overview of jobs names them",
-          null);
-    }
-    named.clear();
-    troubled = 0;
-    recovered = 0;
   }
 }

@@ -4,6 +4,7 @@ import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.LeaseException;
+import io.election.api.thread.internal.BargingMonitor;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +55,9 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
   private volatile @Nullable Failure failedRead;
   private volatile @Nullable Failure failedWrite;
 
-  // Guarded by this.
+  private final BargingMonitor monitor = new BargingMonitor();
+
+  // Guarded by the monitor.
   private final Map<String, Waiting> backlog = new LinkedHashMap<>();
   private boolean travelsWithRecords;
   private boolean isClosing;
@@ -78,7 +82,7 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
   /** Sends nothing yet. The platform must allow its loop to block. */
   static StoredHistories open(JobHistoryStore store, Duration ttl, JobPlatform platform) {
     StoredHistories histories = new StoredHistories(store, ttl, platform);
-    synchronized (histories) {
+    try (var _ = histories.monitor.enter()) {
       histories.travelsWithRecords = store.writeWithRecords(histories);
     }
     return histories;
@@ -89,52 +93,60 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
    *
    * @param delay how long it waits for further events of its job, which then share a write
    */
-  public synchronized void add(String id, JobHistoryEvent event, Duration delay) {
-    tryAgain();
-    Waiting before = backlog.get(id);
-    if (isClosing || (before == null && backlog.size() == MOST_JOBS)) {
-      return;
+  public void add(String id, JobHistoryEvent event, Duration delay) {
+    try (var _ = monitor.enter()) {
+      tryAgain();
+      Waiting before = backlog.get(id);
+      if (isClosing || (before == null && backlog.size() == MOST_JOBS)) {
+        return;
+      }
+      // A write of the record follows each run and each miss within a ttl.
+      long delayNanos =
+          delay.toNanos() + (travelsWithRecords && !event.kind().isAction() ? ttlNanos : 0);
+      long due = platform.nanos() + delayNanos;
+      JobHistory events =
+          (before == null ? JobHistory.EMPTY : before.history()).plus(List.of(event));
+      if (before != null && before.dueNanos() - due <= 0) {
+        backlog.put(id, new Waiting(events, before.dueNanos(), delayNanos));
+      } else {
+        backlog.put(id, new Waiting(events, due, delayNanos));
+        if (platform.nanos() - gathersUntilNanos >= 0) {
+          wake.run();
+        }
+      }
     }
-    // A write of the record follows each run and each miss within a ttl.
-    long delayNanos =
-        delay.toNanos() + (travelsWithRecords && !event.kind().isAction() ? ttlNanos : 0);
-    long due = platform.nanos() + delayNanos;
-    JobHistory events = (before == null ? JobHistory.EMPTY : before.history()).plus(List.of(event));
-    if (before != null && before.dueNanos() - due <= 0) {
-      backlog.put(id, new Waiting(events, before.dueNanos(), delayNanos));
-    } else {
-      backlog.put(id, new Waiting(events, due, delayNanos));
-      if (platform.nanos() - gathersUntilNanos >= 0) {
+  }
+
+  private void tryAgain() {
+    try (var _ = monitor.enter()) {
+      if (isDormant && nanosLeft(failedWrite) <= 0) {
+        isDormant = false;
         wake.run();
       }
     }
   }
 
-  private synchronized void tryAgain() {
-    if (isDormant && nanosLeft(failedWrite) <= 0) {
-      isDormant = false;
-      wake.run();
+  @Override
+  public List<JobHistoryEvent> unstored(String id) {
+    try (var _ = monitor.enter()) {
+      Waiting waiting = backlog.get(id);
+      return waiting == null ? List.of() : waiting.history().events();
     }
   }
 
   @Override
-  public synchronized List<JobHistoryEvent> unstored(String id) {
-    Waiting waiting = backlog.get(id);
-    return waiting == null ? List.of() : waiting.history().events();
-  }
-
-  @Override
-  public synchronized void stored(String id, List<JobHistoryEvent> events) {
-    List<JobHistoryEvent> rest = new ArrayList<>(unstored(id));
-    rest.removeAll(events);
-    Waiting before = backlog.remove(id);
-    progressNanos = platform.nanos();
-    if (before != null && !rest.isEmpty()) {
-      long delay = before.delayNanos();
-      backlog.put(id, new Waiting(JobHistory.EMPTY.plus(rest), progressNanos + delay, delay));
+  public void stored(String id, List<JobHistoryEvent> events) {
+    try (var _ = monitor.enter()) {
+      List<JobHistoryEvent> rest = new ArrayList<>(unstored(id));
+      rest.removeAll(events);
+      Waiting before = backlog.remove(id);
+      progressNanos = platform.nanos();
+      if (before != null && !rest.isEmpty()) {
+        long delay = before.delayNanos();
+        backlog.put(id, new Waiting(JobHistory.EMPTY.plus(rest), progressNanos + delay, delay));
+      }
+      failedWrite = null;
     }
-    failedWrite = null;
-    notifyAll();
   }
 
   private long nanosLeft(@Nullable Failure failure) {
@@ -158,25 +170,27 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
   }
 
   /** Fills the batch. Returns the loop's pause, which counts only if the batch stays empty. */
-  private synchronized long takeDue(Map<String, List<JobHistoryEvent>> batch) {
-    long now = platform.nanos();
-    if (!isClosing && gathersUntilNanos - now > 0) {
-      return gathersUntilNanos - now;
-    } else if (backlog.isEmpty() || (isDormant && !isClosing)) {
-      return JobPlatform.UNTIL_WOKEN;
-    }
-    long pause = nanosLeft(failedWrite);
-    long nanos = Long.MAX_VALUE;
-    for (Map.Entry<String, Waiting> each : backlog.entrySet()) {
-      nanos = Math.min(nanos, Math.max(pause, each.getValue().dueNanos() - now));
-      if (isClosing || (pause <= 0 && each.getValue().dueNanos() - now <= 0)) {
-        batch.put(each.getKey(), each.getValue().history().events());
+  private long takeDue(Map<String, List<JobHistoryEvent>> batch) {
+    try (var _ = monitor.enter()) {
+      long now = platform.nanos();
+      if (!isClosing && gathersUntilNanos - now > 0) {
+        return gathersUntilNanos - now;
+      } else if (backlog.isEmpty() || (isDormant && !isClosing)) {
+        return JobPlatform.UNTIL_WOKEN;
       }
-      if (batch.size() == BATCH) {
-        break;
+      long pause = nanosLeft(failedWrite);
+      long nanos = Long.MAX_VALUE;
+      for (Map.Entry<String, Waiting> each : backlog.entrySet()) {
+        nanos = Math.min(nanos, Math.max(pause, each.getValue().dueNanos() - now));
+        if (isClosing || (pause <= 0 && each.getValue().dueNanos() - now <= 0)) {
+          batch.put(each.getKey(), each.getValue().history().events());
+        }
+        if (batch.size() == BATCH) {
+          break;
+        }
       }
+      return nanos;
     }
-    return nanos;
   }
 
   /** Removes the jobs that it has stored from the batch. */
@@ -188,7 +202,7 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
       // The single writes show which job it concerns, and report it.
       return;
     }
-    synchronized (this) {
+    try (var _ = monitor.enter()) {
       if (!written.isEmpty() && batch.size() < BATCH) {
         gathersUntilNanos = platform.nanos() + GATHERING_NANOS;
       }
@@ -211,23 +225,24 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
     }
   }
 
-  private synchronized void writeFailed(String id, Failure failure) {
-    // One job's writes may keep failing between the successful ones of others.
-    if (failedWrite == null && (logged == null || nanosLeft(logged) < -QUIET_NANOS)) {
-      logged = failure;
-      platform.log(
-          failure.isRefusal() ? Level.INFO : Level.WARNING,
-          "the history of jobs is not stored, which affects no run: " + failure.cause(),
-          null);
+  private void writeFailed(String id, Failure failure) {
+    try (var _ = monitor.enter()) {
+      // One job's writes may keep failing between the successful ones of others.
+      if (failedWrite == null && (logged == null || nanosLeft(logged) < -QUIET_NANOS)) {
+        logged = failure;
+        platform.log(
+            failure.isRefusal() ? Level.INFO : Level.WARNING,
+            "the history of jobs is not stored, which affects no run: " + failure.cause(),
+            null);
+      }
+      failedWrite = failure;
+      Waiting waiting = backlog.remove(id);
+      isDormant = failure.isRefusal();
+      if (waiting != null && !isClosing) {
+        // The other jobs go first, since the failure may concern this one alone.
+        backlog.put(id, waiting);
+      }
     }
-    failedWrite = failure;
-    Waiting waiting = backlog.remove(id);
-    isDormant = failure.isRefusal();
-    if (waiting != null && !isClosing) {
-      // The other jobs go first, since the failure may concern this one alone.
-      backlog.put(id, waiting);
-    }
-    notifyAll();
   }
 
   private Failure describe(Exception thrown) {
@@ -269,23 +284,27 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
   }
 
   /** Tries once to write each job's backlog, and waits for that while writes succeed. */
-  synchronized void close() {
-    boolean mayHaveThread = !isClosing && (travelsWithRecords || !backlog.isEmpty());
-    isClosing = true;
-    progressNanos = platform.nanos();
-    long end = progressNanos + 5 * CLOSING_NANOS;
-    if (mayHaveThread) {
-      wake.run();
-    }
-    try {
-      while (!backlog.isEmpty()
-          && platform.nanos() - progressNanos < CLOSING_NANOS
-          && platform.nanos() - end < 0) {
-        wait(50);
+  void close() {
+    long end = platform.nanos() + 5 * CLOSING_NANOS;
+    try (var _ = monitor.enter()) {
+      boolean mayHaveThread = !isClosing && (travelsWithRecords || !backlog.isEmpty());
+      isClosing = true;
+      progressNanos = platform.nanos();
+      if (mayHaveThread) {
+        wake.run();
       }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
     }
-    backlog.clear();
+    while (true) {
+      try (var _ = monitor.enter()) {
+        if (backlog.isEmpty()
+            || platform.nanos() - progressNanos >= CLOSING_NANOS
+            || platform.nanos() - end >= 0
+            || Thread.currentThread().isInterrupted()) {
+          backlog.clear();
+          return;
+        }
+      }
+      LockSupport.parkNanos(1_000_000);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.thread.internal.BargingMonitor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -15,6 +16,8 @@ public final class Backlog {
 
   private static final Duration BETWEEN_REPORTS = Duration.ofMinutes(10);
 
+  private final BargingMonitor monitor = new BargingMonitor();
+
   /**
    * For each due time, until when a claim of it explains the wait of later firings. Both rise from
    * one entry to the next.
@@ -29,14 +32,16 @@ public final class Backlog {
    *
    * @param patience how long the next claim may take
    */
-  synchronized void claimed(Instant due, Duration patience, JobTime now) {
-    long until = now.nanos() + patience.toNanos();
-    Map.Entry<Instant, Long> earlier = explainsUntilNanos.floorEntry(due);
-    if (earlier == null || until - earlier.getValue() > 0) {
-      explainsUntilNanos.put(due, until);
-      removeUpTo(explainsUntilNanos.tailMap(due, false), until);
+  void claimed(Instant due, Duration patience, JobTime now) {
+    try (var _ = monitor.enter()) {
+      long until = now.nanos() + patience.toNanos();
+      Map.Entry<Instant, Long> earlier = explainsUntilNanos.floorEntry(due);
+      if (earlier == null || until - earlier.getValue() > 0) {
+        explainsUntilNanos.put(due, until);
+        removeUpTo(explainsUntilNanos.tailMap(due, false), until);
+      }
+      removeUpTo(explainsUntilNanos, now.nanos());
     }
-    removeUpTo(explainsUntilNanos, now.nanos());
   }
 
   private static void removeUpTo(NavigableMap<Instant, Long> entries, long nanos) {
@@ -46,27 +51,35 @@ public final class Backlog {
   }
 
   /** Returns whether firings that were due no later than this one are still being claimed. */
-  synchronized boolean movesTowards(Instant due, JobTime now) {
-    Map.Entry<Instant, Long> ahead = explainsUntilNanos.floorEntry(due.plus(FiringPlan.ON_TIME));
-    return ahead != null && ahead.getValue() - now.nanos() > 0;
+  boolean movesTowards(Instant due, JobTime now) {
+    try (var _ = monitor.enter()) {
+      Map.Entry<Instant, Long> ahead = explainsUntilNanos.floorEntry(due.plus(FiringPlan.ON_TIME));
+      return ahead != null && ahead.getValue() - now.nanos() > 0;
+    }
   }
 
   /** Notes a record that was missing before. */
-  synchronized void created(JobTime now) {
-    createdNanos = now.nanos();
+  void created(JobTime now) {
+    try (var _ = monitor.enter()) {
+      createdNanos = now.nanos();
+    }
   }
 
   /** Returns whether a leader has created a record within this time, and may have more to do. */
-  synchronized boolean isCreating(Duration patience, JobTime now) {
-    return createdNanos != null && !now.hasPassed(patience, createdNanos);
+  boolean isCreating(Duration patience, JobTime now) {
+    try (var _ = monitor.enter()) {
+      return createdNanos != null && !now.hasPassed(patience, createdNanos);
+    }
   }
 
   /** Returns true for the one job that is to report the queue. */
-  synchronized boolean takeReport(JobTime now) {
-    if (reportedNanos != null && !now.hasPassed(BETWEEN_REPORTS, reportedNanos)) {
-      return false;
+  boolean takeReport(JobTime now) {
+    try (var _ = monitor.enter()) {
+      if (reportedNanos != null && !now.hasPassed(BETWEEN_REPORTS, reportedNanos)) {
+        return false;
+      }
+      reportedNanos = now.nanos();
+      return true;
     }
-    reportedNanos = now.nanos();
-    return true;
   }
 }

@@ -1,6 +1,7 @@
 package io.election.tasks.schedule;
 
 import io.election.api.lease.JobRecord;
+import io.election.api.thread.internal.BargingMonitor;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The schedules of one method and bean, which run one at a time (rule J17). Their machines read
- * each other's state, so callers synchronize on this object.
+ * each other's state, so callers {@link #enter} it.
  */
 public final class MethodLock {
+  private final BargingMonitor monitor = new BargingMonitor();
   private final Map<RecordedPolicy, RunLock.Entrant> jobs = new LinkedHashMap<>();
 
   /** The direct calls that have the turn (rule J23). */
@@ -23,6 +25,11 @@ public final class MethodLock {
   private final RunLock own = new RunLock(() -> {});
   private RunLock runs = own;
   private Runnable wake = () -> {};
+
+  /** Takes its monitor. The caller must close the result. */
+  public BargingMonitor enter() {
+    return monitor.enter();
+  }
 
   /**
    * Chooses the lock of all these schedules.

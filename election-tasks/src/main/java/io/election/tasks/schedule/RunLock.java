@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.thread.internal.BargingMonitor;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -38,6 +39,7 @@ public final class RunLock {
     NAME
   }
 
+  private final BargingMonitor monitor = new BargingMonitor();
   private final Runnable onChange;
 
   /** The members apart from the calls, which have no record and no callback. */
@@ -64,22 +66,31 @@ public final class RunLock {
     this.onChange = onChange;
   }
 
+  /** Takes its monitor. The caller must close the result. */
+  public BargingMonitor enter() {
+    return monitor.enter();
+  }
+
   /** Adds a member. The callback hears when its turn may have come. */
-  public synchronized Entrant join(Runnable wake) {
-    Entrant member = new Entrant(wake, false);
-    jobs.add(member);
-    tally(member, 1);
-    return member;
+  public Entrant join(Runnable wake) {
+    try (var _ = monitor.enter()) {
+      Entrant member = new Entrant(wake, false);
+      jobs.add(member);
+      tally(member, 1);
+      return member;
+    }
   }
 
   /**
    * Adds a direct call. Only the oldest call that waits may {@linkplain Entrant#take take} the
    * lock, and its attempt keeps the places of all.
    */
-  public synchronized Entrant joinAsCall() {
-    Entrant member = new Entrant(() -> {}, true);
-    tally(member, 1);
-    return member;
+  public Entrant joinAsCall() {
+    try (var _ = monitor.enter()) {
+      Entrant member = new Entrant(() -> {}, true);
+      tally(member, 1);
+      return member;
+    }
   }
 
   private void queueCalls(long nowNanos) {
@@ -113,41 +124,53 @@ public final class RunLock {
   }
 
   /** O2: returns whether the replica has work that the name would let it do. */
-  public synchronized boolean needsName() {
-    return count(Need.NAME) > 0 || (count(Need.TURN) > 0 && count(Need.THREAD) == 0 && isFree());
+  public boolean needsName() {
+    try (var _ = monitor.enter()) {
+      return count(Need.NAME) > 0 || (count(Need.TURN) > 0 && count(Need.THREAD) == 0 && isFree());
+    }
   }
 
   /** Returns whether all records were read in a leadership. Until then a run may be unknown. */
-  public synchronized boolean isReadUnder(long token) {
-    if (token != latestToken) {
-      List<Entrant> behind = jobs.stream().filter(member -> !member.hasRead(token)).toList();
-      unread = behind.size();
-      latestToken = token;
-      // They may rest, and a listener that makes the call holds up the election's event.
-      behind.forEach(member -> member.wake.run());
+  public boolean isReadUnder(long token) {
+    try (var _ = monitor.enter()) {
+      if (token != latestToken) {
+        List<Entrant> behind = jobs.stream().filter(member -> !member.hasRead(token)).toList();
+        unread = behind.size();
+        latestToken = token;
+        // They may rest, and a listener that makes the call holds up the election's event.
+        behind.forEach(member -> member.wake.run());
+      }
+      return unread == 0;
     }
-    return unread == 0;
   }
 
   /** Returns whether a firing waits for its turn. */
-  public synchronized boolean isAwaited() {
-    return count(Need.TURN) > 0;
+  public boolean isAwaited() {
+    try (var _ = monitor.enter()) {
+      return count(Need.TURN) > 0;
+    }
   }
 
   /** Returns whether any member runs there. */
-  public synchronized boolean isHeld(Place place) {
-    return count(place) > 0;
+  public boolean isHeld(Place place) {
+    try (var _ = monitor.enter()) {
+      return count(place) > 0;
+    }
   }
 
-  private synchronized void tally(Entrant member, int change) {
-    members += change;
-    places[member.place.ordinal()] += change;
-    needs[member.need.ordinal()] += change;
-    unread += member.hasRead(latestToken) ? 0 : change;
+  private void tally(Entrant member, int change) {
+    try (var _ = monitor.enter()) {
+      members += change;
+      places[member.place.ordinal()] += change;
+      needs[member.need.ordinal()] += change;
+      unread += member.hasRead(latestToken) ? 0 : change;
+    }
   }
 
-  private synchronized boolean isRead() {
-    return unread == 0;
+  private boolean isRead() {
+    try (var _ = monitor.enter()) {
+      return unread == 0;
+    }
   }
 
   private boolean isFree() {
@@ -186,7 +209,7 @@ public final class RunLock {
      * @param token the leadership in which it has last read its record
      */
     public void update(Place runs, Need needed, long token) {
-      synchronized (RunLock.this) {
+      try (var _ = monitor.enter()) {
         if ((runs == place && needed == need && token == readToken) || hasLeft) {
           return;
         }
@@ -214,7 +237,7 @@ public final class RunLock {
 
     /** Ends the membership. It may be repeated. */
     public void leave() {
-      synchronized (RunLock.this) {
+      try (var _ = monitor.enter()) {
         update(Place.NOWHERE, Need.NONE, NO_RECORD);
         if (!hasLeft) {
           hasLeft = true;
@@ -225,14 +248,14 @@ public final class RunLock {
     }
 
     boolean isLockedOut() {
-      synchronized (RunLock.this) {
+      try (var _ = monitor.enter()) {
         return members - count(Place.NOWHERE) > (place == Place.NOWHERE ? 0 : 1);
       }
     }
 
     /** Returns whether it is this member's turn. Otherwise the member queues up. */
     boolean hasTurn(long nowNanos) {
-      synchronized (RunLock.this) {
+      try (var _ = monitor.enter()) {
         expire(nowNanos);
         if (isCall) {
           queueCalls(nowNanos);
@@ -247,7 +270,7 @@ public final class RunLock {
 
     /** Takes the lock if it is this member's turn. An {@link #update} frees it. */
     public boolean take(long nowNanos) {
-      synchronized (RunLock.this) {
+      try (var _ = monitor.enter()) {
         boolean hasTurn = hasTurn(nowNanos);
         if (hasTurn) {
           update(Place.HERE, Need.NAME, readToken);
@@ -257,13 +280,13 @@ public final class RunLock {
     }
 
     void queueUp(long nowNanos) {
-      synchronized (RunLock.this) {
+      try (var _ = monitor.enter()) {
         queue.put(this, nowNanos);
       }
     }
 
     void leaveQueue() {
-      synchronized (RunLock.this) {
+      try (var _ = monitor.enter()) {
         queue.remove(this);
       }
     }

@@ -100,7 +100,7 @@ public final class ApplicationElections {
   private volatile TestKit.@Nullable Scheduler fakeScheduler;
 
   // Guarded by this.
-  private @Nullable ElectionRuntime runtime;
+  private volatile @Nullable ElectionRuntime runtime;
   private Consumer<ElectionRuntime> latestStart = made -> {};
 
   /** Asks for the description of the runtime only when that is needed. */
@@ -253,8 +253,15 @@ public final class ApplicationElections {
   }
 
   /** Returns the runtime, if a bean has needed it. */
-  public synchronized Optional<ElectionRuntime> existing() {
-    return Optional.ofNullable(runtime);
+  public Optional<ElectionRuntime> existing() {
+    ElectionRuntime present = runtime;
+    if (present != null) {
+      // S7: callers and the loop of the jobs both ask.
+      return Optional.of(present);
+    }
+    synchronized (this) {
+      return Optional.ofNullable(runtime);
+    }
   }
 
   /**

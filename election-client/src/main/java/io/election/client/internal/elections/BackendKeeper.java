@@ -42,7 +42,7 @@ public final class BackendKeeper extends LeaseKeeper {
   private final boolean hasQuickRecords;
   private final boolean hasQuickKeys;
 
-  /** Guarded by itself. */
+  /** Guarded by the monitor. */
   private final LeaseSession session;
 
   private volatile @Nullable String trouble;
@@ -98,21 +98,21 @@ public final class BackendKeeper extends LeaseKeeper {
 
   @Override
   boolean isInBurst(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return session.isInBurst(name);
     }
   }
 
   @Override
   void look(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       session.look(name, clock.getAsLong());
     }
   }
 
   /** The server says that any name may have changed. */
   private void look() {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       session.look();
     }
     partitions.hint();
@@ -219,7 +219,7 @@ public final class BackendKeeper extends LeaseKeeper {
     List<Call> calls;
     long wakeUp;
     Optional<String> cause;
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       long now = clock.getAsLong();
       calls = session.next(now);
       wakeUp = session.wakeUpAtNanos();
@@ -285,13 +285,13 @@ public final class BackendKeeper extends LeaseKeeper {
     } else if (failure instanceof Error) {
       isUnansweredSinceError = true;
     }
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       call.failed(clock.getAsLong(), cause);
     }
   }
 
   private void answered(Answer answer) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       answer.tell(clock.getAsLong());
     }
     isUnansweredSinceError = false;

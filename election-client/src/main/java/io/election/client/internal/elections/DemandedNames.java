@@ -41,7 +41,7 @@ final class DemandedNames {
 
   private final LeaseKeeper keeper;
 
-  /** The keeper's lock, which guards the users of each name. */
+  /** The keeper's monitor guards it, and the users of each name. */
   private final Leases session;
 
   /** The locks that are not idle. */
@@ -66,7 +66,7 @@ final class DemandedNames {
 
   /** Gives the election of a name its lock, at least until the result is closed. */
   Demanded open(String name, Supplier<LeasedElection> fresh, Container container) {
-    synchronized (session) {
+    try (var _ = keeper.monitor.enter()) {
       LeasedElection election = keeper.find(name, fresh);
       Demanded demanded = election.demanded;
       if (demanded == null) {
@@ -87,7 +87,7 @@ final class DemandedNames {
     Demanded lock = unkeptLock(name);
     // Not under the session's lock, which the lock takes under its own monitor.
     boolean hasCalls = lock != null && lock.lock.hasCalls();
-    synchronized (session) {
+    try (var _ = keeper.monitor.enter()) {
       Demanded present = unkeptLock(name);
       if (hasCalls || (present != null && present.users > 0)) {
         throw LockRefusals.inUse(name);
@@ -230,7 +230,7 @@ final class DemandedNames {
 
     @Override
     public boolean isReleased() {
-      synchronized (session) {
+      try (var _ = keeper.monitor.enter()) {
         return session.hasReleased(election.name());
       }
     }
@@ -372,7 +372,7 @@ final class DemandedNames {
     private void rest() {
       turns.remove(this);
       active.remove(this);
-      synchronized (session) {
+      try (var _ = keeper.monitor.enter()) {
         if (isWoken.get()) {
           active.add(this);
         } else if (users == 0) {
@@ -384,7 +384,7 @@ final class DemandedNames {
     @Override
     public void close() {
       boolean isUnused;
-      synchronized (session) {
+      try (var _ = keeper.monitor.enter()) {
         isUnused = --users == 0;
       }
       if (isUnused) {

@@ -3,6 +3,7 @@ package io.election.client.internal.elections;
 import io.election.api.Leader;
 import io.election.api.named.Client;
 import io.election.api.named.Numbered;
+import io.election.api.thread.internal.BargingMonitor;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ final class KnownLeader {
     void changed(@Nullable Leader leader, long term, String reason);
   }
 
+  private final BargingMonitor monitor;
   private final Client client;
   private final Listener listener;
 
@@ -35,64 +37,81 @@ final class KnownLeader {
   private boolean hasCampaigned;
   private boolean hasFailed;
 
-  KnownLeader(Client client, Listener listener) {
+  KnownLeader(BargingMonitor monitor, Client client, Listener listener) {
+    this.monitor = monitor;
     this.client = client;
     this.listener = listener;
   }
 
-  synchronized @Nullable Leader shown() {
-    return shown;
+  @Nullable Leader shown() {
+    try (var _ = monitor.enter()) {
+      return shown;
+    }
   }
 
   /** See {@link io.election.api.internal.QuietElection#lastSeenLeader()}. */
-  synchronized @Nullable Leader lastSeen() {
-    return hasFailed ? null : reported;
+  @Nullable Leader lastSeen() {
+    try (var _ = monitor.enter()) {
+      return hasFailed ? null : reported;
+    }
   }
 
   /** Returns when the latest request was sent that the server has answered. */
-  synchronized long confirmedNanos() {
-    return confirmedNanos;
+  long confirmedNanos() {
+    try (var _ = monitor.enter()) {
+      return confirmedNanos;
+    }
   }
 
   /** From now on, a holder with this client's name and address may be this client. */
-  synchronized void campaigns() {
-    hasCampaigned = true;
+  void campaigns() {
+    try (var _ = monitor.enter()) {
+      hasCampaigned = true;
+    }
   }
 
   /** This client leads. The listener hears nothing, since the election reports that itself. */
-  synchronized void led(long token, long nowNanos) {
-    ownToken = token;
-    confirmedNanos = nowNanos;
-    clear();
+  void led(long token, long nowNanos) {
+    try (var _ = monitor.enter()) {
+      ownToken = token;
+      confirmedNanos = nowNanos;
+      clear();
+    }
   }
 
   /** Forgets the leader, and does not tell the listener. */
-  synchronized void clear() {
-    reported = null;
-    shown = null;
+  void clear() {
+    try (var _ = monitor.enter()) {
+      reported = null;
+      shown = null;
+    }
   }
 
   /** This client has received all grants that the server had made for it before this time. */
-  synchronized void refused(long askedNanos) {
-    refusedNanos = Math.max(refusedNanos, askedNanos);
+  void refused(long askedNanos) {
+    try (var _ = monitor.enter()) {
+      refusedNanos = Math.max(refusedNanos, askedNanos);
+    }
   }
 
   /** Takes in an answer of the server; null stands for a free name. */
-  synchronized void heard(@Nullable Leader holder, long askedNanos, long nowNanos) {
-    if (askedNanos < confirmedNanos) {
-      return;
-    }
-    confirmedNanos = askedNanos;
-    hasFailed = false;
-    Leader other = holder == null || wasOwn(holder) ? null : holder;
-    if (other != null && other.term() != termOf(reported)) {
-      reportedSinceNanos = nowNanos - ageNanos(other.since());
-    }
-    reported = other != null && other.term() == termOf(reported) ? reported : other;
-    if (other == null || mayBeOwn(other, askedNanos)) {
-      show(null, "nobody leads");
-    } else {
-      show(reported, "this client was told so");
+  void heard(@Nullable Leader holder, long askedNanos, long nowNanos) {
+    try (var _ = monitor.enter()) {
+      if (askedNanos < confirmedNanos) {
+        return;
+      }
+      confirmedNanos = askedNanos;
+      hasFailed = false;
+      Leader other = holder == null || wasOwn(holder) ? null : holder;
+      if (other != null && other.term() != termOf(reported)) {
+        reportedSinceNanos = nowNanos - ageNanos(other.since());
+      }
+      reported = other != null && other.term() == termOf(reported) ? reported : other;
+      if (other == null || mayBeOwn(other, askedNanos)) {
+        show(null, "nobody leads");
+      } else {
+        show(reported, "this client was told so");
+      }
     }
   }
 
@@ -126,8 +145,10 @@ final class KnownLeader {
   }
 
   /** A look-up has brought no answer. The leader stays until it expires. */
-  synchronized void failed() {
-    hasFailed = true;
+  void failed() {
+    try (var _ = monitor.enter()) {
+      hasFailed = true;
+    }
   }
 
   /**
@@ -135,10 +156,12 @@ final class KnownLeader {
    *
    * @param isServerAnswering spares a name that only waits for its turn among many
    */
-  synchronized void expire(long beforeNanos, boolean isServerAnswering) {
-    if (confirmedNanos < beforeNanos && (hasFailed || !isServerAnswering)) {
-      reported = null;
-      show(null, "the server has not confirmed the leader");
+  void expire(long beforeNanos, boolean isServerAnswering) {
+    try (var _ = monitor.enter()) {
+      if (confirmedNanos < beforeNanos && (hasFailed || !isServerAnswering)) {
+        reported = null;
+        show(null, "the server has not confirmed the leader");
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.election.client.internal.elections;
 
+import io.election.api.thread.internal.BargingMonitor;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -16,6 +17,7 @@ final class LeaderLookups {
 
   private static final int MOST_THREADS = 2;
 
+  private final BargingMonitor monitor = new BargingMonitor();
   private final Executor executor;
   private final Consumer<LeasedElection> lookup;
   private final Set<LeasedElection> waiting = new LinkedHashSet<>();
@@ -27,7 +29,7 @@ final class LeaderLookups {
   }
 
   void add(LeasedElection election) {
-    synchronized (this) {
+    try (var _ = monitor.enter()) {
       if (!waiting.add(election) || threads == MOST_THREADS) {
         return;
       }
@@ -37,13 +39,17 @@ final class LeaderLookups {
   }
 
   /** Drops the lookup of an election, unless it has begun. */
-  synchronized void remove(LeasedElection election) {
-    waiting.remove(election);
+  void remove(LeasedElection election) {
+    try (var _ = monitor.enter()) {
+      waiting.remove(election);
+    }
   }
 
   /** Drops the lookups that have not begun. */
-  synchronized void clear() {
-    waiting.clear();
+  void clear() {
+    try (var _ = monitor.enter()) {
+      waiting.clear();
+    }
   }
 
   private void start() {
@@ -52,7 +58,7 @@ final class LeaderLookups {
     } catch (RejectedExecutionException closedMeanwhile) {
       // A closed client follows no leader.
     } catch (OutOfMemoryError noThread) {
-      synchronized (this) {
+      try (var _ = monitor.enter()) {
         threads--;
         // The elections ask again, which starts a thread only if they are not waiting.
         waiting.clear();
@@ -75,14 +81,16 @@ final class LeaderLookups {
     }
   }
 
-  private synchronized @Nullable LeasedElection take() {
-    Iterator<LeasedElection> oldest = waiting.iterator();
-    if (!oldest.hasNext()) {
-      threads--;
-      return null;
+  private @Nullable LeasedElection take() {
+    try (var _ = monitor.enter()) {
+      Iterator<LeasedElection> oldest = waiting.iterator();
+      if (!oldest.hasNext()) {
+        threads--;
+        return null;
+      }
+      LeasedElection next = oldest.next();
+      oldest.remove();
+      return next;
     }
-    LeasedElection next = oldest.next();
-    oldest.remove();
-    return next;
   }
 }

@@ -12,6 +12,7 @@ import io.election.api.named.ElectionName;
 import io.election.api.named.Numbered;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.thread.Survival;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.client.internal.time.KeyedTimers;
 import io.election.client.lease.internal.KeyRecords;
 import io.election.client.lease.internal.KeySweep;
@@ -65,6 +66,9 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   private static final Logger LOG = QueuedLogger.create();
 
+  /** The lock of the session, for this whole package. */
+  final BargingMonitor monitor = new BargingMonitor();
+
   final LongSupplier clock;
 
   /** Runs what blocks until somebody answers. */
@@ -79,13 +83,10 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   private final Client client;
 
-  /** The lock of the session, here and in subclasses. */
-  private final Leases session;
-
-  /** Guarded by session. */
+  /** Guarded by the monitor. */
   private final ClientStates<LeasedElection> participation;
 
-  /** The elections that are shown but not entered, by name. Guarded by session. */
+  /** The elections that are shown but not entered, by name. Guarded by the monitor. */
   private final Map<String, LeasedElection> watched = new HashMap<>();
 
   /** Completes after {@link #drain}, when no lease is kept for any work. */
@@ -130,10 +131,9 @@ abstract class LeaseKeeper implements KeySweep.Client {
       Client client,
       LongSupplier clock,
       Executor asking) {
-    this.session = session;
     this.sweep = new KeySweep(this, records, clock, asking);
     this.demanded = new DemandedNames(this, session);
-    this.watches = new Watches(this, session);
+    this.watches = new Watches(this);
     this.participation =
         new ClientStates<>(
             session,
@@ -344,7 +344,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   /** See {@link ClientStates#enter}. */
   final LeasedElection enter(String name, Supplier<LeasedElection> fresh) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       if (grantsOnlyLocks) {
         throw new IllegalStateException("this client is closed");
       }
@@ -368,7 +368,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   /** Returns the election of a name, and does not enter it. */
   final LeasedElection watch(String name, Supplier<LeasedElection> fresh) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       LeasedElection election = find(name, fresh);
       election.isWatched = true;
       return election;
@@ -418,34 +418,34 @@ abstract class LeaseKeeper implements KeySweep.Client {
   }
 
   final LeasedElection find(String name, Supplier<LeasedElection> fresh) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return entered(name).orElseGet(() -> watched.computeIfAbsent(name, first -> fresh.get()));
     }
   }
 
   /** Returns the election that {@link #find} would return without making one. */
   final Optional<LeasedElection> known(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return entered(name).or(() -> Optional.ofNullable(watched.get(name)));
     }
   }
 
   /** See {@link ClientStates#entered}. */
   final Optional<LeasedElection> entered(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return participation.entered(name);
     }
   }
 
   private List<LeasedElection> watched() {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return List.copyOf(watched.values());
     }
   }
 
   /** See {@link ClientStates#leave}. */
   final void leave(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       Optional.ofNullable(watched.remove(name)).ifPresent(left -> execute(left::end));
     }
     step(now -> participation.leave(name, now));
@@ -458,7 +458,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   /** The same for one grant. Returns false if the session does not have that grant. */
   final boolean resign(LeasedElection election, long token) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       boolean lasts = token != Numbered.NONE && heldToken(election.name()) == token;
       if (lasts) {
         resign(election);
@@ -487,7 +487,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   private void step(LongConsumer input) {
     try {
-      synchronized (session) {
+      try (var _ = monitor.enter()) {
         input.accept(clock.getAsLong());
       }
     } catch (Error halfDone) {
@@ -500,7 +500,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   /** The leadership that this election shows at this instant. */
   final Glance glance(LeasedElection election) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       // Read where the session can't change: who was told no is not told yes again (rule D12).
       long now = clock.getAsLong();
       Glance lease = lease(election.name(), now);
@@ -512,28 +512,28 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   /** The token by which the session holds a name, also during a drain; 0 if it does not. */
   final long heldToken(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return lease(name, clock.getAsLong()).term();
     }
   }
 
   /** See {@link ClientStates#isRefused}. */
   final boolean isRefused(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return participation.isRefused(name);
     }
   }
 
   /** See {@link ClientStates#keepsForWork}. */
   final boolean keepsForWork(String name) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return participation.keepsForWork(name);
     }
   }
 
   /** See {@link ClientStates#follows}. */
   final boolean follows(LeasedElection election) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return participation.follows(election.name(), election)
           || election.equals(watched.get(election.name()));
     }
@@ -541,7 +541,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   /** Those in which this client takes part. */
   private List<LeasedElection> elections() {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       return participation.elections();
     }
   }
@@ -582,7 +582,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
   private boolean repair() {
     boolean isQuiet = openRequests.get() == 0;
     takeNews();
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       if (isQuiet) {
         forgetRequests();
       }
@@ -623,7 +623,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
     advance();
     long listAtNanos = Math.min(partitions.turn(), demanded.turn());
     boolean isSilent;
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       isSilent = participation.isSilent();
     }
     long wakeUp = Math.min(exchange(isSilent), listAtNanos);
@@ -631,7 +631,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
     // The session may have found that a lease is over, and may have more to say after that.
     boolean hasChanged = advance();
     warn();
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       wakeUp = Math.min(wakeUp, participation.wakeUpAtNanos());
       hasChanged |= isSilent != participation.isSilent();
     }
@@ -646,7 +646,7 @@ abstract class LeaseKeeper implements KeySweep.Client {
    */
   final boolean advance() {
     List<ClientEffect<LeasedElection>> effects;
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       effects = participation.advance(clock.getAsLong());
     }
     effects.forEach(this::carryOut);

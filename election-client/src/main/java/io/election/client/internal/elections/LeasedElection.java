@@ -64,11 +64,11 @@ public final class LeasedElection
   String refusal = "";
 
   final KnownLeader known;
+  final LeaseKeeper keeper;
 
   private final AtomicInteger subscribers = new AtomicInteger();
   private final String name;
   private final Client client;
-  private final LeaseKeeper keeper;
   private final ApplicationWork work;
 
   /** Of the keeper's thread alone. */
@@ -90,7 +90,7 @@ public final class LeasedElection
     this.name = name;
     this.client = client;
     this.keeper = keeper;
-    this.known = new KnownLeader(client, this::otherChanged);
+    this.known = new KnownLeader(keeper.monitor, client, this::otherChanged);
     this.work =
         new ApplicationWork(
             name,

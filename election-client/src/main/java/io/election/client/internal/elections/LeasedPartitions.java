@@ -8,6 +8,7 @@ import io.election.api.Registration;
 import io.election.api.internal.ClosingGroup;
 import io.election.api.internal.PartitionGroup;
 import io.election.api.named.ElectionName;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.client.internal.http.NodeJson;
 import io.election.client.partition.HolderList;
 import io.election.client.partition.PartitionPlanner;
@@ -39,6 +40,8 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
   /** The lock of all that follows. It is taken before the session's, never after it. */
+  private final BargingMonitor monitor = new BargingMonitor();
+
   private final PartitionPlanner planner;
 
   private final PartitionElections elections;
@@ -90,12 +93,13 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
   @Override
   public Registration run(PartitionTask task) {
     Registration registration;
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       registration =
-          elections.run(new WatchedPartitionTask(Objects.requireNonNull(task), planner, keeper));
+          elections.run(
+              new WatchedPartitionTask(Objects.requireNonNull(task), monitor, planner, keeper));
     }
     return () -> {
-      synchronized (planner) {
+      try (var _ = monitor.enter()) {
         registration.close();
       }
     };
@@ -112,7 +116,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
         .ownLeader(group.partition(partition))
         .or(
             () -> {
-              synchronized (planner) {
+              try (var _ = monitor.enter()) {
                 return isOpen ? planner.owner(partition) : Optional.empty();
               }
             });
@@ -121,7 +125,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
   @Override
   public PartitionStatus status() {
     SortedSet<Integer> mine = mine();
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       if (!isOpen) {
         return new PartitionStatus(0, mine.size(), 0, elections.arrivals(), Optional.empty());
       }
@@ -136,7 +140,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
 
   @Override
   public SortedSet<Integer> failing() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       return Collections.unmodifiableSortedSet(
           new TreeSet<>(isOpen ? planner.failing() : List.<Integer>of()));
     }
@@ -149,7 +153,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
 
   @Override
   public void close() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       if (isOpen) {
         stopPlanning();
         planner.close();
@@ -161,7 +165,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
   }
 
   void stopPlanning() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       isOpen = false;
       for (int partition = 0; partition < count(); partition++) {
         String name = group.partition(partition);
@@ -172,7 +176,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
   }
 
   boolean isOpen() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       return isOpen;
     }
   }
@@ -182,7 +186,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
   }
 
   void advance() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       if (isOpen) {
         planner.advance();
         return;
@@ -195,19 +199,19 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
   }
 
   void hint() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       planner.hint();
     }
   }
 
   long listAtNanos() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       return isOpen ? planner.listAtNanos() : Long.MAX_VALUE;
     }
   }
 
   void beginList() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       planner.beginList(keeper.clock.getAsLong());
     }
   }
@@ -222,7 +226,7 @@ final class LeasedPartitions implements Partitions, ClosingGroup {
 
   private void plan(Runnable input) {
     Optional<String> trouble;
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       if (!isOpen) {
         return;
       }

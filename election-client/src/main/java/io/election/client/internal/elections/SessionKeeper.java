@@ -46,7 +46,7 @@ public final class SessionKeeper extends LeaseKeeper {
 
   private long grantedUntilNanos = Long.MIN_VALUE;
 
-  /** Guarded by itself. */
+  /** Guarded by the monitor. */
   private final ClientSession session;
 
   /** How a request gets to whoever leads the cluster. */
@@ -190,7 +190,7 @@ public final class SessionKeeper extends LeaseKeeper {
   long exchange(boolean isSilent) {
     Sent request;
     long wakeUp;
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       request = isSilent ? null : session.next(clock.getAsLong());
       wakeUp = isSilent ? Long.MAX_VALUE : session.wakeUpAtNanos();
     }
@@ -225,7 +225,7 @@ public final class SessionKeeper extends LeaseKeeper {
 
   /** S6: the keeper logs the error, and its repair lets the leases end. */
   private void cannotLoad(Sent sent, LinkageError failure) {
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       session.failed(sent, clock.getAsLong());
     }
     trouble = "a class cannot be loaded (" + failure + "); restart this process with intact jars";
@@ -238,7 +238,7 @@ public final class SessionKeeper extends LeaseKeeper {
     if (KeyedNames.isKey(name)) {
       reason += "; add " + KeyedNames.PREFIX + KeyedNames.lockOf(name) + "=* to its names";
     }
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       session.forbidden(sent, name, reason, clock.getAsLong());
     }
     refusalListener.accept(refusal(name, reason));
@@ -246,7 +246,7 @@ public final class SessionKeeper extends LeaseKeeper {
 
   private void failed(Sent sent, Throwable failure) {
     // First, because a listener may throw.
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       session.failed(sent, clock.getAsLong());
     }
     String cause = String.valueOf(failure.getMessage());
@@ -310,7 +310,7 @@ public final class SessionKeeper extends LeaseKeeper {
           NamedResponse.Election _,
           NamedResponse.Elections _ -> {}
     }
-    synchronized (session) {
+    try (var _ = monitor.enter()) {
       session.answered(sent, response, clock.getAsLong());
     }
     advance();

@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Ownership;
 import io.election.api.PartitionTask;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.client.partition.PartitionPlanner;
 import io.election.tasks.Draining;
 import java.util.HashMap;
@@ -15,6 +16,8 @@ final class WatchedPartitionTask implements PartitionTask {
   private final LeaseKeeper keeper;
 
   /** The lock of all that follows. */
+  private final BargingMonitor monitor;
+
   private final PartitionPlanner planner;
 
   /** The token of each partition's run, which may outlast the election that started it. */
@@ -22,8 +25,10 @@ final class WatchedPartitionTask implements PartitionTask {
 
   private boolean isWithdrawn;
 
-  WatchedPartitionTask(PartitionTask task, PartitionPlanner planner, LeaseKeeper keeper) {
+  WatchedPartitionTask(
+      PartitionTask task, BargingMonitor monitor, PartitionPlanner planner, LeaseKeeper keeper) {
     this.task = task;
+    this.monitor = monitor;
     this.planner = planner;
     this.keeper = keeper;
   }
@@ -31,7 +36,7 @@ final class WatchedPartitionTask implements PartitionTask {
   @Override
   public void run(int partition, Ownership ownership) throws Exception {
     long startNanos = keeper.clock.getAsLong();
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       Long earlier = running.putIfAbsent(partition, ownership.term());
       if (earlier != null) {
         throw new IllegalStateException(
@@ -48,7 +53,7 @@ final class WatchedPartitionTask implements PartitionTask {
     } finally {
       long leftNanos = ownership.remaining().toNanos();
       boolean isRenewalLate = leftNanos <= keeper.leaseNanos() / Draining.PART_TO_END_IN;
-      synchronized (planner) {
+      try (var _ = monitor.enter()) {
         running.remove(partition);
         if (leftNanos > 0 && !isWithdrawn && (hasThrown || isRenewalLate)) {
           long now = keeper.clock.getAsLong();
@@ -60,7 +65,7 @@ final class WatchedPartitionTask implements PartitionTask {
 
   /** Counts a failure for each owned partition that a run of an earlier ownership blocks. */
   void reportStuckRuns(IntToLongFunction tokenOf) {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       running.forEach(
           (partition, token) -> {
             if (tokenOf.applyAsLong(partition) > token) {
@@ -72,7 +77,7 @@ final class WatchedPartitionTask implements PartitionTask {
 
   /** The application ends the task, so its interrupts are no failures. */
   void withdraw() {
-    synchronized (planner) {
+    try (var _ = monitor.enter()) {
       isWithdrawn = true;
     }
   }

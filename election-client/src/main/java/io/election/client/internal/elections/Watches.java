@@ -1,7 +1,6 @@
 package io.election.client.internal.elections;
 
 import io.election.api.Election;
-import io.election.client.participation.Leases;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,19 +13,16 @@ final class Watches {
 
   private final LeaseKeeper keeper;
 
-  /** The keeper's lock. Under it, no lock forgets an election before its watch subscribes. */
-  private final Leases session;
-
   private final Map<String, Watch> watches = new ConcurrentHashMap<>();
 
-  Watches(LeaseKeeper keeper, Leases session) {
+  Watches(LeaseKeeper keeper) {
     this.keeper = keeper;
-    this.session = session;
   }
 
   /** See {@link io.election.api.Elections#watch}. */
   Election open(String name, Supplier<LeasedElection> fresh) {
-    synchronized (session) {
+    // No lock may forget an election before its watch subscribes.
+    try (var _ = keeper.monitor.enter()) {
       return watches
           .computeIfAbsent(
               name, first -> new Watch(new WatchedElection(keeper.find(name, fresh)), fresh))

@@ -4,6 +4,7 @@ import io.election.api.internal.FenceStore;
 import io.election.api.internal.KeyedNames;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.client.partition.HolderList;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -74,7 +75,9 @@ public final class KeySweep {
   private final LongSupplier clock;
   private final Executor executor;
 
-  // Guarded by this.
+  private final BargingMonitor monitor = new BargingMonitor();
+
+  // Guarded by the monitor.
   private final Map<Target, Sweep> sweeps = new LinkedHashMap<>();
   private boolean hasWarnedOfRefusal;
   private boolean hasWarnedOfFailures;
@@ -106,39 +109,43 @@ public final class KeySweep {
     note(new Target(KeyedNames.lockOf(key), fences));
   }
 
-  private synchronized void note(Target target) {
-    if (records == null || !records.hasMark(KeyRecords.Private.class)) {
-      Sweep sweep = sweeps.get(target);
-      if (sweep == null || !sweep.isWanted()) {
-        client.wake();
+  private void note(Target target) {
+    try (var _ = monitor.enter()) {
+      if (records == null || !records.hasMark(KeyRecords.Private.class)) {
+        Sweep sweep = sweeps.get(target);
+        if (sweep == null || !sweep.isWanted()) {
+          client.wake();
+        }
+        sweeps.computeIfAbsent(target, Sweep::new).usedNanos = clock.getAsLong();
       }
-      sweeps.computeIfAbsent(target, Sweep::new).usedNanos = clock.getAsLong();
     }
   }
 
   /** Begins a sweep if one is due, and returns the time of the next turn. Never blocks. */
-  public synchronized long turn() {
-    if (isRunning || sweeps.isEmpty() || client.isClosing()) {
-      return Long.MAX_VALUE;
-    }
-    Sweep next =
-        sweeps.values().stream()
-            .filter(Sweep::isWanted)
-            .min(Comparator.comparingLong(sweep -> sweep.dueNanos))
-            .orElse(null);
-    long now = clock.getAsLong();
-    if (next == null || now < next.dueNanos) {
-      return next == null ? Long.MAX_VALUE : next.dueNanos;
-    }
-    next.beganNanos = now;
-    next.dueNanos = now + client.leaseNanos();
-    isRunning = true;
-    try {
-      executor.execute(next::run);
-      return Long.MAX_VALUE;
-    } catch (RuntimeException | Error noThread) {
-      isRunning = false;
-      return next.dueNanos;
+  public long turn() {
+    try (var _ = monitor.enter()) {
+      if (isRunning || sweeps.isEmpty() || client.isClosing()) {
+        return Long.MAX_VALUE;
+      }
+      Sweep next =
+          sweeps.values().stream()
+              .filter(Sweep::isWanted)
+              .min(Comparator.comparingLong(sweep -> sweep.dueNanos))
+              .orElse(null);
+      long now = clock.getAsLong();
+      if (next == null || now < next.dueNanos) {
+        return next == null ? Long.MAX_VALUE : next.dueNanos;
+      }
+      next.beganNanos = now;
+      next.dueNanos = now + client.leaseNanos();
+      isRunning = true;
+      try {
+        executor.execute(next::run);
+        return Long.MAX_VALUE;
+      } catch (RuntimeException | Error noThread) {
+        isRunning = false;
+        return next.dueNanos;
+      }
     }
   }
 
@@ -182,7 +189,7 @@ public final class KeySweep {
         most = Math.max(ROWS_IN_BATCH, most / 4);
         failed(failure);
       } finally {
-        synchronized (KeySweep.this) {
+        try (var _ = monitor.enter()) {
           isRunning = false;
         }
         client.wake();
@@ -228,7 +235,7 @@ public final class KeySweep {
     }
 
     private boolean hasBacklogOfRecords() {
-      synchronized (KeySweep.this) {
+      try (var _ = monitor.enter()) {
         Sweep ofRecords = sweeps.get(new Target(target.lock(), null));
         return ofRecords != null && ofRecords.hasBacklog;
       }
@@ -243,7 +250,7 @@ public final class KeySweep {
 
     private void hurryIfBacklog() {
       if (hasBacklog) {
-        synchronized (KeySweep.this) {
+        try (var _ = monitor.enter()) {
           dueNanos = clock.getAsLong() + client.leaseNanos() / SWEEPS_OF_BACKLOG;
         }
       }
@@ -280,7 +287,7 @@ public final class KeySweep {
     }
 
     private void succeeded(boolean hasFoundRows) {
-      synchronized (KeySweep.this) {
+      try (var _ = monitor.enter()) {
         failures = 0;
         // The write of a recent use may still have been on its way.
         if (!hasFoundRows && beganNanos - usedNanos >= client.leaseNanos()) {
@@ -291,7 +298,7 @@ public final class KeySweep {
 
     private void failed(Exception failure) {
       boolean isPermanent = failure instanceof LeaseException refusal && refusal.isPermanent();
-      synchronized (KeySweep.this) {
+      try (var _ = monitor.enter()) {
         failures = isPermanent ? MOST_FAILURES : Math.min(failures + 1, MOST_FAILURES);
         dueNanos = clock.getAsLong() + (client.leaseNanos() << (failures - 1));
         boolean hasWarned = isPermanent ? hasWarnedOfRefusal : hasWarnedOfFailures;
