@@ -26,6 +26,16 @@
     <Class name="~io\.election\.(engine\.driver\.(LoopProgress|MachineDriver)|tasks\.SupervisedTask|client\.internal\.elections\.(LeasedElection|FollowedNames|LeaseKeeper|SessionKeeper|BackendKeeper))"/>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
   </Match>
+  <!-- A BargingMonitor guards these fields. SpotBugs does not know that lock. -->
+  <Match>
+    <Class name="~io\.election\..*\.(BargingMonitor|LogQueue|NameLock|EventDispatcher|ScheduledJob|StoredHistories|JobDispatcher|KeySweep|DemandedNames)(\$.*)?"/>
+    <Bug code="AT"/>
+  </Match>
+  <!-- Handles write these fields. -->
+  <Match>
+    <Class name="io.election.api.thread.internal.BargingMonitor"/>
+    <Bug pattern="UWF_UNWRITTEN_FIELD,UWF_NULL_FIELD,NP_UNWRITTEN_FIELD"/>
+  </Match>
   <!-- No two subscriptions have the same number. -->
   <Match>
     <Class name="io.election.tasks.EventDispatcher$Subscription"/>
