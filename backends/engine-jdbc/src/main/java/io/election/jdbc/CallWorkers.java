@@ -3,6 +3,7 @@ package io.election.jdbc;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.jdbc.DatabaseCall.Work;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
@@ -24,16 +25,17 @@ final class CallWorkers {
   /** A spare thread stays for so long, or calls that overlap would start a thread each. */
   private static final long LINGER_NANOS = 100_000_000;
 
+  private final BargingMonitor monitor = new BargingMonitor();
   private final Connections.Source source;
   private final int mostCalls;
   private final JdbcTimeouts deadlines;
   private final Executor watchers;
   private final Map<DatabaseCall, Task<?>> calls = new ConcurrentHashMap<>();
 
-  /** The calls whose threads were replaced. Guarded by this. */
+  /** The calls whose threads were replaced. Guarded by the monitor. */
   private final Set<DatabaseCall> stuck = new HashSet<>();
 
-  /** Its queue holds only calls for which a thread waits. */
+  /** Its queue holds only calls for which a thread waits, and has no lock (rule S7). */
   private final ThreadPoolExecutor workers;
 
   /** A pool may tell why it has no connection only long after our deadline. */
@@ -41,7 +43,7 @@ final class CallWorkers {
 
   private volatile boolean isClosed;
 
-  /** When all threads were last needed. Guarded by this. */
+  /** When all threads were last needed. Guarded by the monitor. */
   private long allBusyNanos;
 
   /** A call that was submitted. */
@@ -85,17 +87,19 @@ final class CallWorkers {
     this.mostCalls = mostCalls;
     this.deadlines = deadlines;
     this.watchers = watchers;
-    workers = new ThreadPoolExecutor(1, 1, 10, SECONDS, new LinkedBlockingQueue<>(), threads);
+    workers = new ThreadPoolExecutor(1, 1, 10, SECONDS, new LinkedTransferQueue<>(), threads);
     workers.allowCoreThreadTimeOut(true);
   }
 
-  synchronized <T> Task<T> submit(DatabaseCall call, Work<T> work) {
-    Task<T> task = new Task<>(call, work);
-    calls.put(call, task);
-    findStuck();
-    resize(stuck.size() + Math.max(1, Math.min(calls.size() - stuck.size(), mostCalls)));
-    workers.execute(task);
-    return task;
+  <T> Task<T> submit(DatabaseCall call, Work<T> work) {
+    try (var _ = monitor.enter()) {
+      Task<T> task = new Task<>(call, work);
+      calls.put(call, task);
+      findStuck();
+      resize(stuck.size() + Math.max(1, Math.min(calls.size() - stuck.size(), mostCalls)));
+      workers.execute(task);
+      return task;
+    }
   }
 
   /**
@@ -106,6 +110,7 @@ final class CallWorkers {
     stuck.retainAll(calls.keySet());
     for (DatabaseCall call : calls.keySet()) {
       if (stuck.size() < MOST_STUCK_PER_CALL * mostCalls
+          && call.isAbandoned()
           && call.isStuckConnecting(deadlines.network().toNanos() * (1 + stuck.size()))) {
         stuck.add(call);
       }

@@ -49,7 +49,7 @@ final class DatabaseCall {
   private @Nullable Thread connecting;
   private boolean hasBegun;
   private boolean hasConnected;
-  private boolean isAbandoned;
+  private volatile boolean isAbandoned;
   private boolean isBeingStopped;
   private @Nullable Statement running;
 
@@ -328,7 +328,7 @@ final class DatabaseCall {
     return hasConnected;
   }
 
-  private synchronized boolean isAbandoned() {
+  boolean isAbandoned() {
     return isAbandoned;
   }
 

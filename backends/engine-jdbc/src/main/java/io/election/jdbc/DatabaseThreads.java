@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.internal.BargingMonitor;
 import io.election.api.thread.internal.ContextLoader;
 import io.election.jdbc.DatabaseCall.Work;
 import java.lang.System.Logger;
@@ -76,7 +77,9 @@ final class DatabaseThreads {
       new ThreadPoolExecutor(
           2, 2, 10, SECONDS, new LinkedBlockingQueue<>(), named("election-jdbc-share"));
 
-  // Guarded by this.
+  private final BargingMonitor monitor = new BargingMonitor();
+
+  // Guarded by the monitor.
   private int measurements;
   private long measureFromNanos = System.nanoTime();
 
@@ -236,7 +239,7 @@ final class DatabaseThreads {
    * none is kept: the application may need them all for a migration or a nested transaction.
    */
   private void measureUnknownPool() {
-    synchronized (this) {
+    try (var _ = monitor.enter()) {
       if (!connections.isUnknownPool()
           || measurements == MOST_MEASUREMENTS
           || System.nanoTime() - measureFromNanos < 0) {
@@ -252,7 +255,7 @@ final class DatabaseThreads {
     }
     if (meet(all)) {
       connections.keepOne();
-      synchronized (this) {
+      try (var _ = monitor.enter()) {
         measurements = MOST_MEASUREMENTS;
       }
     }

@@ -3,6 +3,7 @@ package io.election.jdbc;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.election.api.lease.LeaseException;
+import io.election.api.thread.internal.BargingMonitor;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +45,9 @@ final class SharedWrites<R> {
   private final Executor background;
   private final Duration patience;
 
-  // Guarded by this.
+  private final BargingMonitor monitor = new BargingMonitor();
+
+  // Guarded by the monitor.
   private final List<Write<R>> waiting = new ArrayList<>();
   private boolean isWriting;
 
@@ -95,13 +98,15 @@ final class SharedWrites<R> {
     return written;
   }
 
-  private synchronized boolean waitsForAnother(List<Write<R>> writes) {
-    if (isWriting) {
-      waiting.addAll(writes);
-      return true;
+  private boolean waitsForAnother(List<Write<R>> writes) {
+    try (var _ = monitor.enter()) {
+      if (isWriting) {
+        waiting.addAll(writes);
+        return true;
+      }
+      isWriting = true;
+      return false;
     }
-    isWriting = true;
-    return false;
   }
 
   private void handOver() {
@@ -126,18 +131,20 @@ final class SharedWrites<R> {
   }
 
   /** A second write of a name stays for the next statement, since the result is by name. */
-  private synchronized Collection<Write<R>> takeWaiting() {
-    Map<String, Write<R>> byName = new TreeMap<>();
-    Iterator<Write<R>> writes = waiting.iterator();
-    while (writes.hasNext() && byName.size() < BatchWriter.MOST_ROWS) {
-      Write<R> write = writes.next();
-      if (!byName.containsKey(write.name())) {
-        byName.put(write.name(), write);
-        writes.remove();
+  private Collection<Write<R>> takeWaiting() {
+    try (var _ = monitor.enter()) {
+      Map<String, Write<R>> byName = new TreeMap<>();
+      Iterator<Write<R>> writes = waiting.iterator();
+      while (writes.hasNext() && byName.size() < BatchWriter.MOST_ROWS) {
+        Write<R> write = writes.next();
+        if (!byName.containsKey(write.name())) {
+          byName.put(write.name(), write);
+          writes.remove();
+        }
       }
+      isWriting = !byName.isEmpty();
+      return byName.values();
     }
-    isWriting = !byName.isEmpty();
-    return byName.values();
   }
 
   private void run(Collection<Write<R>> batch) {
@@ -176,7 +183,9 @@ final class SharedWrites<R> {
     }
   }
 
-  private synchronized boolean withdraw(Write<R> write) {
-    return waiting.remove(write);
+  private boolean withdraw(Write<R> write) {
+    try (var _ = monitor.enter()) {
+      return waiting.remove(write);
+    }
   }
 }
