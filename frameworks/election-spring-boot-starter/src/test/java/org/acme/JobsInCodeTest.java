@@ -156,7 +156,7 @@ class JobsInCodeTest {
                 .filter(meter -> meter.getId().getTag("method") != null)
                 .count();
     await("all run", () -> runs.get() == 20);
-    assertThat(meters.get()).isEqualTo(20 * 8L);
+    assertThat(meters.get()).isEqualTo(20 * 10L);
 
     scheduler(replica).ids().forEach(scheduler(replica)::cancel);
 

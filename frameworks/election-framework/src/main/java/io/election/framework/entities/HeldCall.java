@@ -48,7 +48,7 @@ final class HeldCall {
       boolean isApart,
       UnaryOperator<RuntimeException> translation) {
     this.name = grant.call();
-    this.identity = Retries.identityOf(grant);
+    this.identity = ClearedEntities.identityOf(grant);
     this.held = held;
     this.isApart = isApart;
     this.hasCommitted = isApart;

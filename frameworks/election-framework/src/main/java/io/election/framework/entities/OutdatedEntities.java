@@ -57,7 +57,7 @@ final class OutdatedEntities {
   /** A new value would hide the conflict from a caller that has decided on the old one. */
   RuntimeException refuseOldVersion(EntityEntry entry, HeldCall call) {
     hasFailed = true;
-    call.held.retries.beforeFailure(call, entry);
+    call.held.cleared.beforeFailure(call, entry);
     return call.failsOptimistically(
         entry.getEntityName(),
         entry.getPersister().isVersioned() ? "its @Version is old" : "its row has changed since");

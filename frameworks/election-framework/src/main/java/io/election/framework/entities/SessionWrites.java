@@ -18,7 +18,7 @@ import org.hibernate.engine.spi.PersistenceContext;
  * Knows the rows that a session has written past its loaded objects. Its program may repeat such a
  * write in those objects, which would count twice if Election had copied it there.
  */
-final class OwnWrites {
+final class SessionWrites {
 
   /** It stands for the outermost body that runs on this thread. */
   private static final ThreadLocal<Object> BODY = new ThreadLocal<>();
@@ -36,7 +36,7 @@ final class OwnWrites {
 
   private final List<Watch> watches = new ArrayList<>();
 
-  OwnWrites(PersistenceContext context) {
+  SessionWrites(PersistenceContext context) {
     this.context = context;
   }
 
@@ -55,7 +55,7 @@ final class OwnWrites {
             frames ->
                 frames
                     .dropWhile(frame -> !isHibernates(frame))
-                    .takeWhile(OwnWrites::isHibernates)
+                    .takeWhile(SessionWrites::isHibernates)
                     .anyMatch(frame -> frame.getMethodName().equals("executeUpdate")));
   }
 

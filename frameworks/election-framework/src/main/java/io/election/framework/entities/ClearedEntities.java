@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Rule 3: the session is cleared after the failure of an old version. A retry is refused if it
  * would lose a write for that reason.
  */
-final class Retries {
+final class ClearedEntities {
 
   private final Values values;
   private final PersistenceContext context;
@@ -29,7 +29,7 @@ final class Retries {
 
   private String failedCall = "";
 
-  Retries(Values values) {
+  ClearedEntities(Values values) {
     this.values = values;
     this.context = values.session().getPersistenceContextInternal();
   }
