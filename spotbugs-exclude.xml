@@ -277,6 +277,12 @@
     <Class name="io.election.spring.CronFirings"/>
     <Bug pattern="EQ_OVERRIDING_EQUALS_NOT_SYMMETRIC"/>
   </Match>
+  <!-- The finally block unlocks the list of all locks that were taken. -->
+  <Match>
+    <Class name="io.election.tasks.KeyFence"/>
+    <Method name="raiseTogether"/>
+    <Bug pattern="UL_UNRELEASED_LOCK"/>
+  </Match>
   <!-- No plain BasicValue has the type of these values, so it equals none of them either. -->
   <Match>
     <Class name="io.election.framework.calls.ThisCallReader$Tracked"/>

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrowdedLockTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
-  private enum Callers {
+  enum Callers {
     PLAIN,
     IN_TRANSACTIONS,
     WITH_CONTEXTS,

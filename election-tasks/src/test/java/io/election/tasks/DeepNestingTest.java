@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call finds the calls around it without visiting them all (rule O7). */
 class DeepNestingTest {
-  private enum Shape {
+  enum Shape {
     ONE_LOCK,
     MANY_LOCKS,
     SET

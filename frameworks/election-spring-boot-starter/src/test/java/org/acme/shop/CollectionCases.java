@@ -31,7 +31,7 @@ abstract class CollectionCases extends ShopCases {
 
   private Shelf holdShelfWithTheLastBookFirst() {
     Shelf held = holdShelf();
-    held.books.sort(Comparator.comparing(book -> -book.id));
+    held.books.sort(Comparator.comparingLong(book -> -book.id));
     return held;
   }
 

@@ -66,8 +66,11 @@ public final class Balances {
         ResultSet sums = statement.executeQuery("SELECT sum(balance), sum(entries) FROM account")) {
       if (!sums.next() || sums.getLong(1) != 0 || sums.getLong(2) != 2 * transfers) {
         throw new IllegalStateException(
-            "%d transfers left %d entries, and balances with the sum %d"
-                .formatted(transfers, sums.getLong(2), sums.getLong(1)));
+            transfers
+                + " transfers left "
+                + sums.getLong(2)
+                + " entries, and balances with the sum "
+                + sums.getLong(1));
       }
     }
   }

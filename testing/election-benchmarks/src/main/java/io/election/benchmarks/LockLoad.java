@@ -230,6 +230,7 @@ public final class LockLoad {
     add("calls", (long) callers * callsOfEach);
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // No result depends on the yield.
   private void callHotKey(int callers, int rounds, int limitSeconds) throws InterruptedException {
     AtomicInteger running = new AtomicInteger();
     crowd(

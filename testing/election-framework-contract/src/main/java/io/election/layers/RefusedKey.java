@@ -181,7 +181,7 @@ public enum RefusedKey {
 
   @Singleton
   public static class OfLeader {
-    @LeaderOnly("leader")
+    @LeaderOnly(value = "leader", onFollower = LeaderOnly.OnFollower.THROW)
     public void work(@LockKey long id) {}
   }
 

@@ -155,6 +155,8 @@ class ClientApplicationTest {
         MEMBER,
         "-Dnode.id=1",
         "-Delection.members.1=" + MEMBER + ":7101",
+        // It would refuse its own application's name to the clients.
+        "-Delection.application-name=member",
         // The member must still lead when the first client gives its name back.
         "-Delection.timeout.min=4s",
         "-Delection.timeout.max=5s",
