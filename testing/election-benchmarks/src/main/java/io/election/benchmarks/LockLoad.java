@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -108,6 +109,9 @@ public final class LockLoad {
   private final AtomicLong lastRunNanos = new AtomicLong();
   private final LongAccumulator longestGapNanos = new LongAccumulator(Math::max, 0);
 
+  /** Measures the time between the job's runs. It stands while the heap is weighed. */
+  private volatile LongSupplier jobClock = System::nanoTime;
+
   public LockLoad(Elections elections, Locks locks) {
     this.elections = elections;
     this.locks = locks;
@@ -172,7 +176,11 @@ public final class LockLoad {
 
   private void weigh() {
     add("processorNanos", processorNanos());
+    long stoppedNanos = jobClock.getAsLong();
+    jobClock = () -> stoppedNanos;
     ManagementFactory.getMemoryMXBean().gc();
+    long behindNanos = System.nanoTime() - stoppedNanos;
+    jobClock = () -> System.nanoTime() - behindNanos;
     // The current usage would include what other threads have allocated since the collection.
     figures.put(
         "heapBytes",
@@ -193,7 +201,7 @@ public final class LockLoad {
     CountDownLatch ran = new CountDownLatch(2);
     locks.schedule(
         () -> {
-          long now = System.nanoTime();
+          long now = jobClock.getAsLong();
           longestGapNanos.accumulate(now - lastRunNanos.getAndSet(now));
           ran.countDown();
         });
@@ -212,7 +220,8 @@ public final class LockLoad {
     longestGapNanos.reset();
     load.run();
     add("keptElection", term.isPresent() && term.equals(term()) ? 1 : 0);
-    add("longestGapNanos", Math.max(longestGapNanos.get(), System.nanoTime() - lastRunNanos.get()));
+    long openGapNanos = jobClock.getAsLong() - lastRunNanos.get();
+    add("longestGapNanos", Math.max(longestGapNanos.get(), openGapNanos));
   }
 
   private void callNewKeys(int callers, int callsOfEach) throws InterruptedException {
