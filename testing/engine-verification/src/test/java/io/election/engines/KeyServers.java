@@ -37,7 +37,7 @@ final class KeyServers implements AutoCloseable {
 
   static final int ACCOUNTS = 12;
 
-  private static final String CLASS_PATH =
+  static final String CLASS_PATH =
       System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
 
   private static final List<String> PRODUCT =
@@ -181,8 +181,12 @@ final class KeyServers implements AutoCloseable {
     return replica(CLASS_PATH, login.replace("&createDatabaseIfNotExist=true", ""));
   }
 
-  /** Starts a replica with the jars of the last release, and with none of this version. */
   Replica releasedReplica() {
+    return replica(releasedClassPath(), url);
+  }
+
+  /** Returns a class path with the jars of the last release, and with none of this version. */
+  static String releasedClassPath() {
     List<String> path = new ArrayList<>();
     for (String module : PRODUCT) {
       path.add(LastRelease.jar(module).toString());
@@ -190,7 +194,7 @@ final class KeyServers implements AutoCloseable {
     Stream.of(CLASS_PATH.split(File.pathSeparator, -1))
         .filter(entry -> PRODUCT.stream().noneMatch(name -> entry.contains(name + "/target/")))
         .forEach(path::add);
-    return replica(String.join(File.pathSeparator, path), url);
+    return String.join(File.pathSeparator, path);
   }
 
   private Replica replica(String classPath, String login) {
