@@ -26,6 +26,12 @@ final class CallSchedule {
   /** O9: a lock's rest is so much shorter too. */
   private static final int LOCK_POLLS_IN_POLL = 5;
 
+  /** O9: most keys are held briefly, and the caller that waits for one may hold others. */
+  private static final int KEY_POLLS_IN_LOCK_POLL = 10;
+
+  /** The polls of a key slow down, so that a pause adds only this part to its wait. */
+  private static final int PAUSES_IN_WAIT = 8;
+
   /** A failed release is repeated soon whatever the ttl, since a process that closes waits. */
   private static final long RELEASE_PAUSE_NANOS = 100_000_000;
 
@@ -89,10 +95,17 @@ final class CallSchedule {
     }
   }
 
-  /** Takes in a name that a call has not brought. */
-  void refused(String name, long sentAtNanos) {
+  /**
+   * Takes in a name that a call has not brought.
+   *
+   * @param waitedNanos from the first call for the name to this one
+   */
+  void refused(String name, long sentAtNanos, long waitedNanos) {
     if (isPolledFaster.test(name)) {
-      acquisitions.hurry(name, sentAtNanos + lockPollNanos());
+      long longest = lockPollNanos();
+      long shortest = KeyedNames.isKey(name) ? longest / KEY_POLLS_IN_LOCK_POLL : longest;
+      long pause = Math.clamp(waitedNanos / PAUSES_IN_WAIT, shortest, longest);
+      acquisitions.hurry(name, sentAtNanos + pause);
     }
   }
 

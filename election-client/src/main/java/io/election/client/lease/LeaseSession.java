@@ -39,6 +39,8 @@ public final class LeaseSession implements Leases {
   /** With more names that wait for a grant, single look-ups would only delay the requests. */
   private static final int NAMES_OF_BURST = 100;
 
+  private static final long NEVER = Long.MAX_VALUE;
+
   private final Owner owner;
   private final Duration ttl;
   private final long leaseNanos;
@@ -213,7 +215,9 @@ public final class LeaseSession implements Leases {
   /** Returns whether a name is one of many that wait, and no call for it has ended yet. */
   public boolean isInBurst(String name) {
     Desire desire = desires.get(name);
-    return desire != null && !desire.wasAskedFor && schedule.acquisitions.size() > NAMES_OF_BURST;
+    return desire != null
+        && desire.firstAskedNanos == NEVER
+        && schedule.acquisitions.size() > NAMES_OF_BURST;
   }
 
   /** By which grant it leads this name at this instant (rule G2); null if it does not. */
@@ -401,7 +405,8 @@ public final class LeaseSession implements Leases {
     /** The latest grant if its lease ran out here; the server may still hold it (rule G7). */
     private @Nullable Grant lapsed;
 
-    private boolean wasAskedFor;
+    /** When the first call for it that has ended was sent. */
+    private long firstAskedNanos = NEVER;
   }
 
   /** A call that has begun, for some keys of its queue. */
@@ -451,8 +456,16 @@ public final class LeaseSession implements Leases {
     void ended() {
       for (String name : keys) {
         reportIfLeft(name);
-        Optional.ofNullable(desires.get(name)).ifPresent(desire -> desire.wasAskedFor = true);
+        Desire desire = desires.get(name);
+        if (desire != null) {
+          desire.firstAskedNanos = Math.min(desire.firstAskedNanos, sentAtNanos);
+        }
       }
+    }
+
+    private long waitedNanos(String name) {
+      Desire desire = desires.get(name);
+      return desire == null ? 0 : sentAtNanos - Math.min(desire.firstAskedNanos, sentAtNanos);
     }
 
     @Override
@@ -463,7 +476,7 @@ public final class LeaseSession implements Leases {
       return answer(
           now -> {
             acquired(grants, sentAtNanos, now);
-            refused.forEach(name -> schedule.refused(name, sentAtNanos));
+            refused.forEach(name -> schedule.refused(name, sentAtNanos, waitedNanos(name)));
             refusals.accept(refused, sentAtNanos);
           });
     }

@@ -8,6 +8,7 @@ import io.election.api.LockNames;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.KeyedNames;
+import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.named.Client;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The requests and warnings of a client with keys, in virtual time. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -384,9 +387,34 @@ class KeyRequestsTest {
 
   @Test
   void waitingLocksArePolledFasterAndOnlyOnOurTable() throws LeaseException {
-    assertThat(pollsInOneSecond(new QuickTable(), KEY)).isEqualTo(25);
     assertThat(pollsInOneSecond(new QuickTable(), "billing")).isEqualTo(25);
     assertThat(pollsInOneSecond(new KeyTable(), KEY)).isEqualTo(5);
+  }
+
+  @Test
+  void aKeyIsPolledOftenAtFirstAndThenLikeAnyLock() throws LeaseException {
+    assertThat(pollsInOneSecond(new QuickTable(), KEY)).isEqualTo(44);
+    requests.clear();
+    pass(Duration.ofSeconds(1));
+
+    assertThat(requests("read [" + KEY + ", ")).hasSize(25);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 4", "30, 4", "100, 13", "1000, 40"})
+  void aKeyThatWasHeldBrieflyIsTakenSoon(long heldMillis, long delayMillis) throws LeaseException {
+    KeyTable records = new QuickTable();
+    keeper = on(records);
+    RecordBackend bob = new RecordBackend(records, () -> nowNanos);
+    List<Grant> held = bob.acquire(List.of(KEY), new Owner("bob", "", "2"), TTL);
+    CompletableFuture<GuardedCall> answer = ask(KEY);
+    pass(Duration.ofMillis(heldMillis));
+    assertThat(answer).isNotDone();
+
+    bob.release(held);
+    pass(Duration.ofMillis(delayMillis));
+
+    assertThat(answer.getNow(null)).isNotNull().matches(GuardedCall::leads);
   }
 
   @Test
