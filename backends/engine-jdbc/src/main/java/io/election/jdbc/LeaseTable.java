@@ -51,6 +51,9 @@ public final class LeaseTable implements LeaseRecords {
   private final OtherSchemas otherSchemas;
   private final JobTable jobs;
 
+  /** False once the data source has shown that a write cannot share its request with a read. */
+  private volatile boolean mayReadWithWrites = true;
+
   /** Ends when the search for the table in the background has ended. */
   final Future<?> firstLook;
 
@@ -175,6 +178,41 @@ public final class LeaseTable implements LeaseRecords {
         .entrySet()
         .removeIf(row -> KeyedNames.isKey(row.getKey()) && SqlFailures.isLock(row.getValue()));
     return results;
+  }
+
+  @Override
+  public boolean readsWithWrites() {
+    return mayReadWithWrites
+        && setup.found().filter(table -> table.dialect() instanceof PostgreSqlDialect).isPresent();
+  }
+
+  @Override
+  public Optional<WrittenAndRead> writeThenRead(List<Stored> writes, Collection<String> names)
+      throws LeaseException {
+    Table table = setup.table();
+    if (!(table.dialect() instanceof PostgreSqlDialect dialect)) {
+      return Optional.empty();
+    }
+    List<Stored> rows =
+        writes.stream().sorted(Comparator.comparing(write -> write.record().name())).toList();
+    PostgreSqlDialect.Exchange answer;
+    try (var _ = ownWrites.begin(Dialect.names(rows))) {
+      answer = threads.call(call -> dialect.writeThenRead(call, table, rows, names));
+    } catch (SQLException failure) {
+      if (DruidWall.hasRejected(failure)) {
+        // The filter allows no two statements in one text.
+        mayReadWithWrites = false;
+      } else if (!SqlFailures.isRolledBack(failure)) {
+        throw setup.failure(table, failure);
+      }
+      return Optional.empty();
+    }
+    if (!answer.isReadCommitted()) {
+      // Y1: the read has shown the snapshot from before the write, and so perhaps an old floor.
+      mayReadWithWrites = false;
+      return Optional.of(new WrittenAndRead(answer.written(), read(names)));
+    }
+    return Optional.of(new WrittenAndRead(answer.written(), answer.found()));
   }
 
   /** A row that another write of this process has locked counts as a lost race. */

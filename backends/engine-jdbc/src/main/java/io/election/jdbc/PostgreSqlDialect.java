@@ -74,11 +74,15 @@ final class PostgreSqlDialect extends Dialect {
 
   private static final String HAS_NAME = " WHERE name = ANY (?::text[])";
   private static final String SAME_NAME = "t.name = w.name";
+  private static final String SAME_BEAT = "t.beat = w.beat";
 
   /** Unlike {@link #SAME_NAME}, this leaves no plan that reads the whole index. */
   private static final String LOOKED_UP = "t.name = ANY (ARRAY[w.name])";
 
   private final PreparingSessions prepared = new PreparingSessions();
+
+  /** The answer to a write and a read in one transaction. */
+  record Exchange(Set<String> written, Map<String, Stored> found, boolean isReadCommitted) {}
 
   @Override
   String product() {
@@ -173,17 +177,20 @@ final class PostgreSqlDialect extends Dialect {
   @Override
   Map<String, Stored> read(DatabaseCall call, String table, Collection<String> names)
       throws SQLException {
-    String sql = ON_PRIMARY + "SELECT " + COLUMNS + " FROM " + table + HAS_NAME;
     Set<String> wanted = Set.copyOf(names);
     Optional<Map<String, Stored>> found =
         prepared.admit(call)
             ? runPrepared(
                 call,
-                sql,
+                readQuery(table),
                 List.of(call.connection().createArrayOf("text", names.toArray(String[]::new))),
                 query -> records(query.getResultSet(), wanted::contains))
             : Optional.empty();
     return found.isPresent() ? found.get() : super.read(call, table, names);
+  }
+
+  private static String readQuery(String table) {
+    return ON_PRIMARY + "SELECT " + COLUMNS + " FROM " + table + HAS_NAME;
   }
 
   @Override
@@ -210,7 +217,7 @@ final class PostgreSqlDialect extends Dialect {
 
   @Override
   Set<String> update(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
-    return updateIf(call, table, writes, "t.beat = w.beat", ALL_ASSIGNMENTS);
+    return updateIf(call, table, writes, SAME_BEAT, ALL_ASSIGNMENTS);
   }
 
   @Override
@@ -257,8 +264,62 @@ final class PostgreSqlDialect extends Dialect {
 
   @Override
   Set<String> insert(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
-    String sql = "INSERT INTO " + table.sql() + " (" + COLUMNS + ") SELECT w.* FROM " + ROWS;
-    return write(call, join -> sql + UNLESS_PRESENT, arrays(call, writes));
+    return write(call, _ -> insert(table, ROWS), arrays(call, writes));
+  }
+
+  private static String insert(Table table, String rows) {
+    return ("INSERT INTO " + table.sql() + " (" + COLUMNS + ") SELECT w.* FROM " + rows)
+        + UNLESS_PRESENT;
+  }
+
+  /**
+   * Sends a write and a read in one round trip (rule Y9). The read is a statement of its own, so at
+   * read committed it sees each commit that the write has seen.
+   *
+   * @param writes all inserts or all updates, in the order of their names
+   */
+  Exchange writeThenRead(
+      DatabaseCall call, Table table, List<Stored> writes, Collection<String> names)
+      throws SQLException {
+    boolean isInsert = BatchWriter.isInsert(writes.getFirst());
+    // A wrong guess must not wait for a row that is being renewed.
+    String missing =
+        ("(SELECT * FROM " + ROWS)
+            + (" WHERE (SELECT 1 FROM " + table.sql() + " WHERE name = w.name LIMIT 1) IS NULL) w");
+    UnaryOperator<String> write =
+        isInsert
+            ? _ -> insert(table, missing)
+            : update(table, ROWS, SAME_BEAT, ALL_ASSIGNMENTS, DURABLY);
+    String reads =
+        (";" + readQuery(table.sql()))
+            + (";" + ON_PRIMARY + "SELECT current_setting('transaction_isolation')");
+    List<Array> arrays = arrays(call, writes);
+    arrays.add(call.connection().createArrayOf("text", names.toArray(String[]::new)));
+    Exchange answer =
+        run(call, join -> write.apply(join) + reads, arrays, results -> exchange(results, names));
+    if (!isInsert && answer.written().isEmpty() && isUnchanged(writes, answer.found())) {
+      TableSetup.requireKey(call, table);
+    }
+    return answer;
+  }
+
+  private Exchange exchange(PreparedStatement results, Collection<String> names)
+      throws SQLException {
+    Set<String> written = namesWritten(results);
+    results.getMoreResults();
+    Map<String, Stored> found = records(results.getResultSet(), Set.copyOf(names)::contains);
+    results.getMoreResults();
+    List<String> isolation = DatabaseCall.firstColumnOf(results.getResultSet());
+    return new Exchange(written, found, isolation.contains("read committed"));
+  }
+
+  private static boolean isUnchanged(List<Stored> writes, Map<String, Stored> found) {
+    return writes.stream()
+        .anyMatch(
+            write -> {
+              Stored now = found.get(write.record().name());
+              return now != null && now.version().equals(write.version());
+            });
   }
 
   /**
@@ -316,21 +377,23 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   /**
-   * Raises or creates the rows of fences, and skips those that are locked or not lower.
+   * Raises or creates the rows of keys' fences, and skips those that are locked or not lower. It
+   * does not wait for the disk (rule Y10).
    *
-   * @return the names that were written
+   * @return the names whose rows have their tokens now. Calls that share a grant share its token
    */
   Set<String> raise(DatabaseCall call, Table table, List<RowFence> fences) throws SQLException {
     String row = " FROM " + table.sql() + " WHERE name = w.name";
+    String stored = "(SELECT token" + row + " LIMIT 1)";
     // For NOT EXISTS, a plan could hash the whole table.
     String sql =
-        "INSERT INTO "
-            + table.sql()
-            + " AS t (name, token) SELECT w.* FROM unnest(?::text[], ?::int8[]) AS w(name, token)"
-            + (" WHERE " + WAITS_BRIEFLY + " AND ((SELECT token" + row + " LIMIT 1) IS NULL")
+        "WITH w AS (SELECT * FROM unnest(?::text[], ?::int8[]) AS w(name, token)),"
+            + (" raised AS (INSERT INTO " + table.sql() + " AS t (name, token) SELECT w.* FROM w")
+            + (" WHERE " + WAITS_BRIEFLY + " AND " + LAZILY + " AND (" + stored + " IS NULL")
             + (" OR EXISTS (SELECT" + row + " AND token < w.token FOR NO KEY UPDATE SKIP LOCKED))")
             + " ON CONFLICT (name) DO UPDATE SET token = excluded.token"
-            + " WHERE t.token < excluded.token RETURNING name";
+            + " WHERE t.token < excluded.token RETURNING name)"
+            + (" SELECT name FROM raised UNION ALL SELECT name FROM w WHERE token = " + stored);
     Object[] names = fences.stream().map(RowFence::name).toArray(String[]::new);
     Object[] tokens = fences.stream().map(RowFence::token).toArray(Long[]::new);
     return write(
@@ -396,15 +459,32 @@ final class PostgreSqlDialect extends Dialect {
    */
   private Set<String> write(DatabaseCall call, UnaryOperator<String> sql, List<Array> arrays)
       throws SQLException {
-    Optional<Set<String>> written =
+    return run(call, sql, arrays, PostgreSqlDialect::namesWritten);
+  }
+
+  private <T> T run(
+      DatabaseCall call,
+      UnaryOperator<String> sql,
+      List<Array> arrays,
+      Step<PreparedStatement, T> reader)
+      throws SQLException {
+    Optional<T> result =
         prepared.admit(call)
-            ? runPrepared(
-                call,
-                sql.apply(LOOKED_UP),
-                arrays,
-                write -> ifReplicated(write, DatabaseCall.firstColumnOf(write.getResultSet())))
+            ? runPrepared(call, sql.apply(LOOKED_UP), arrays, reader)
             : Optional.empty();
-    return written.isPresent() ? written.get() : written(call, sql.apply(SAME_NAME), arrays);
+    return result.isPresent()
+        ? result.get()
+        : call.execute(
+            sql.apply(SAME_NAME),
+            arrays,
+            statement -> {
+              statement.execute();
+              return reader.apply(statement);
+            });
+  }
+
+  private static Set<String> namesWritten(PreparedStatement executed) throws SQLException {
+    return ifReplicated(executed, DatabaseCall.firstColumnOf(executed.getResultSet()));
   }
 
   /**

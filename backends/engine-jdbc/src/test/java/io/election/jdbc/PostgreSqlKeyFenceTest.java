@@ -58,6 +58,19 @@ class PostgreSqlKeyFenceTest extends DatabaseTestBase {
   }
 
   @Test
+  void callsThatShareAGrantCostOneStatementEachAndWriteOnce() throws Exception {
+    raise(1);
+    String version = "SELECT xmin FROM election_fence WHERE name = '" + KEY + "'";
+    List<String> first = column(url, version);
+
+    raise(1);
+    raiseBoth(1);
+
+    assertThat(statements).hasSize(3);
+    assertThat(column(url, version)).isEqualTo(first);
+  }
+
+  @Test
   void otherNamesAreReadBeforeTheyAreWritten() throws Exception {
     fences.raise("billing", 1, () -> false);
 

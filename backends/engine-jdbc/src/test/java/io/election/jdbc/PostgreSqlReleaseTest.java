@@ -1,27 +1,35 @@
 package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.Fence;
+import io.election.api.LockNames;
+import io.election.api.internal.TokenNotSeenException;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.client.lease.RecordBackend;
 import io.election.client.lease.internal.Reservations;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.PostgreSql;
+import java.sql.Connection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rule G26, on a server whose crash loses all commits that did not wait for the disk. */
+/** Rules G26 and Y10, on a server whose crash loses all commits that did not wait for the disk. */
 class PostgreSqlReleaseTest extends DatabaseTestBase {
 
   private static final Duration TTL = Duration.ofSeconds(5);
   private static final Owner ADA = new Owner("ada", "", "1");
+  private static final String KEY = LockNames.of("account", 1);
 
   private PostgreSql server;
   private LeaseTable table;
@@ -105,5 +113,51 @@ class PostgreSqlReleaseTest extends DatabaseTestBase {
     crash();
 
     assertThat(stored().record().ttl()).isEqualTo(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void grantOfAKeyInOneRoundTripSurvives() throws Exception {
+    RecordBackend backend = new RecordBackend(table, () -> 0);
+    assertThat(backend.acquire(List.of(LockNames.of("account", 2)), ADA, TTL)).hasSize(1);
+    assertThat(backend.acquire(List.of(KEY), ADA, TTL)).hasSize(1);
+
+    crash();
+
+    assertThat(table.read(List.of(KEY))).containsOnlyKeys(KEY);
+  }
+
+  /** Returns the fence of the token 2, whose predecessor's token is on the disk. */
+  private Fence raiseOverPredecessor() throws Exception {
+    FenceTable fences = new FenceTable(pool(server.url("postgres")), JdbcOptions.defaults());
+    closedLater(fences::close);
+    fences.raise(KEY, 1, () -> false);
+    server.ask("CREATE TABLE payment (amount int)");
+    return fences.raise(KEY, 2, () -> false);
+  }
+
+  private Connection pay() throws Exception {
+    return uncommitted(server.url("postgres"), "INSERT INTO payment VALUES (7)");
+  }
+
+  @Test
+  void holderOfALostRaiseCommitsNothing() throws Exception {
+    Fence fence = raiseOverPredecessor();
+
+    crash();
+
+    assertThat(server.ask("SELECT token FROM election_fence")).isEqualTo("1");
+    Connection payment = pay();
+    assertThatThrownBy(() -> fence.commit(payment)).isInstanceOf(TokenNotSeenException.class);
+    assertThat(server.ask("SELECT amount FROM payment")).isEmpty();
+  }
+
+  @Test
+  void raiseSurvivesWithTheCommitThatReliesOnIt() throws Exception {
+    raiseOverPredecessor().commit(pay());
+
+    crash();
+
+    assertThat(server.ask("SELECT amount FROM payment")).isEqualTo("7");
+    assertThat(server.ask("SELECT token FROM election_fence")).isEqualTo("2");
   }
 }

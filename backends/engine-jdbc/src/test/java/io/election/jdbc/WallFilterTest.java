@@ -14,7 +14,9 @@ import io.election.api.internal.keys.KeyEncoding;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.RecordBackend;
 import io.election.fixtures.servers.Ports;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -133,6 +135,12 @@ class WallFilterTest extends DatabaseTestBase {
         assertThat(renew(leases)).isTrue();
         version = jobs.write(JobRecord.of("shop/sync", "daily"), version).orElseThrow();
         commit(fences.raise(SweepContract.key(round), 1, () -> true), database);
+      }
+      RecordBackend backend = new RecordBackend(leases, () -> 0);
+      for (int key = 0; key < 3; key++) {
+        assertThat(
+                backend.acquire(List.of(SweepContract.key(key)), new Owner("ada", "", "1"), HASTY))
+            .hasSize(1);
       }
       Map<String, Fence> set =
           fences.raiseUnlocked(Map.of(SweepContract.key(0), 2L, SweepContract.key(1), 2L));

@@ -65,7 +65,7 @@ public interface FenceStore {
   /**
    * Raises those of these rows of keys that it can write together and without a wait.
    *
-   * @return the fence of each row that it has written; the others need {@link #raise}
+   * @return the fence of each row that has its token now; the others need {@link #raise}
    */
   default Map<String, Fence> raiseUnlocked(Map<String, Long> tokens) throws SQLException {
     return Map.of();

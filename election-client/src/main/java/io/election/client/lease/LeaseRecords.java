@@ -113,6 +113,39 @@ public interface LeaseRecords extends AutoCloseable {
   }
 
   /**
+   * The result of {@link #writeThenRead}.
+   *
+   * @param written the names whose records were written
+   * @param found the records, as by a {@link #read} that has begun after the writes
+   * @since 3.0
+   */
+  record WrittenAndRead(Set<String> written, Map<String, Stored> found) {}
+
+  /**
+   * Whether {@link #writeThenRead} is one request at present. Never blocks.
+   *
+   * @since 3.0
+   */
+  default boolean readsWithWrites() {
+    return false;
+  }
+
+  /**
+   * Does a {@link #write} for each record, and then a {@link #read}. Only locks for keys use it
+   * (rule Y9), and only if {@link #readsWithWrites} is true. It may skip a record that is locked.
+   *
+   * @param writes at most 100, of which all or none have {@link #NO_VERSION}; no name occurs twice
+   * @return empty if the server has refused it, and has certainly written nothing. The records are
+   *     then read and written in two requests, which find the cause
+   * @throws LeaseException if it is unknown what was written
+   * @since 3.0
+   */
+  default Optional<WrittenAndRead> writeThenRead(List<Stored> writes, Collection<String> names)
+      throws LeaseException {
+    return Optional.empty();
+  }
+
+  /**
    * The record as this object wrote it last, with the version that the server gave it. A renewal
    * then needs no read. Return it only if the server never reuses a version, not even after the
    * record was deleted. Never blocks.

@@ -17,6 +17,7 @@ import io.election.api.lease.Renewal;
 import io.election.api.lease.TokenFloor;
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.LeaseRecords.WriteResults;
+import io.election.client.lease.LeaseRecords.WrittenAndRead;
 import io.election.client.lease.Sighting.Moment;
 import io.election.client.lease.internal.KeyRecords;
 import io.election.client.lease.internal.OrderedReleases;
@@ -54,6 +55,12 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   /** The same for the names of keys alone, at or above each token that was swept (rule Y5). */
   private static final String KEY_FLOOR = "election-key-floor";
 
+  /** The server answers these writes while the read is still being sent, so both must be short. */
+  private static final int MOST_WRITES_WITH_READ = 100;
+
+  /** A floor is guessed only for this part of a ttl, since each replica sweeps once in a ttl. */
+  private static final int GUESSES_IN_TTL = 5;
+
   private final LeaseRecords records;
   private final LongSupplier clock;
   private final RefusedNames refused = new RefusedNames();
@@ -64,6 +71,9 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   /** The owner of the latest request for a grant. */
   private volatile @Nullable Owner asker;
 
+  /** The floor of keys after the latest grant. It only serves to guess a token (rule Y9). */
+  private volatile @Nullable SeenFloor lastFloor;
+
   private final Sightings sightings = new Sightings();
   private final OrderedReleases releases = new OrderedReleases();
   private final Outages outages;
@@ -71,7 +81,18 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   private final Reservations reservations;
 
   /** The records as a process sees and writes them that is not their holder. */
-  private final LeaseRecords view;
+  private final SessionView view;
+
+  private record SeenFloor(long token, long nanos) {}
+
+  /**
+   * The outcome of one write of grants.
+   *
+   * @param after the records of the names and the floors; null unless the write has read them
+   */
+  private record Taken(List<Grant> grants, @Nullable Map<String, Stored> after) {
+    static final Taken NOTHING = new Taken(List.of(), null);
+  }
 
   /**
    * @param clock nanoseconds of a monotonic clock; that of the session that calls this
@@ -89,20 +110,21 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   public List<Grant> acquire(Collection<String> names, Owner owner, Duration ttl)
       throws LeaseException {
     List<Grant> grants = new ArrayList<>();
-    Collection<String> open = names;
+    Set<String> open = new LinkedHashSet<>(names);
     asker = owner;
+    sightings.useTtl(ttl);
+    outages.useTtl(ttl);
     try {
-      do {
-        List<Grant> keys = new ArrayList<>();
-        for (Grant grant : take(open, owner, ttl)) {
-          (KeyedNames.isKey(grant.name()) ? keys : grants).add(grant);
-        }
-        // Y1: another grant and its sweep fit between the read of the floors and the write.
-        long floor = keys.isEmpty() ? TokenFloor.NONE : floorOfKeys();
-        keys.stream().filter(key -> key.token() > floor).forEach(grants::add);
-        open = keys.stream().filter(key -> key.token() <= floor).map(Grant::name).toList();
-      } while (!open.isEmpty());
+      storeFloor();
+      Taken taken = takeNewKeys(names, owner, ttl);
+      confirm(taken, open, grants);
+      while (!open.isEmpty()) {
+        taken = take(open, owner, ttl, taken.after());
+        open.retainAll(taken.grants().stream().map(Grant::name).collect(toSet()));
+        confirm(taken, open, grants);
+      }
     } catch (LeaseException failure) {
+      lastFloor = null;
       // G6: the other grants stay. The next call finds the keys' records, and writes them again.
       if (grants.isEmpty()) {
         throw failure;
@@ -111,29 +133,92 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     return grants;
   }
 
-  private long floorOfKeys() throws LeaseException {
-    Map<String, Stored> found = records.read(List.of(FLOOR, KEY_FLOOR));
-    return Math.max(token(found.get(FLOOR)), token(found.get(KEY_FLOOR)));
+  /** Adds the grants that count, and takes their names out of the open ones. */
+  private void confirm(Taken taken, Set<String> open, List<Grant> grants) throws LeaseException {
+    List<Grant> keys = new ArrayList<>();
+    for (Grant grant : taken.grants()) {
+      (KeyedNames.isKey(grant.name()) ? keys : grants).add(grant);
+    }
+    // Y1: another grant and its sweep fit between the read of the floors and the write.
+    long floor = keys.isEmpty() ? TokenFloor.NONE : floorOfKeys(taken.after());
+    keys.stream().filter(key -> key.token() > floor).forEach(grants::add);
+    grants.forEach(grant -> open.remove(grant.name()));
   }
 
-  private List<Grant> take(Collection<String> names, Owner owner, Duration ttl)
+  private long floorOfKeys(@Nullable Map<String, Stored> afterWrite) throws LeaseException {
+    Map<String, Stored> found =
+        afterWrite == null ? records.read(List.of(FLOOR, KEY_FLOOR)) : afterWrite;
+    long floor = Math.max(token(found.get(FLOOR)), token(found.get(KEY_FLOOR)));
+    lastFloor = new SeenFloor(floor, clock.getAsLong());
+    return floor;
+  }
+
+  /**
+   * Y9: a key that was not seen held probably has no record. That guess is like a read whose answer
+   * has come late: the write compares the version, and Y1 the floors.
+   */
+  private Taken takeNewKeys(Collection<String> names, Owner owner, Duration ttl)
       throws LeaseException {
-    storeFloor();
-    sightings.useTtl(ttl);
-    outages.useTtl(ttl);
-    Set<String> asked = new LinkedHashSet<>(names);
-    if (records.readsInOneRequest()) {
-      asked.add(FLOOR);
-      if (names.stream().anyMatch(KeyedNames::isKey)) {
-        asked.add(KEY_FLOOR);
-      }
+    SeenFloor floor = lastFloor;
+    long now = clock.getAsLong();
+    if (floor == null || now - floor.nanos() >= ttl.toNanos() / GUESSES_IN_TTL) {
+      return Taken.NOTHING;
     }
+    List<Stored> inserts =
+        names.stream()
+            .filter(name -> sightings.ofKey(name).isEmpty() && !refused.rests(name, now))
+            .map(name -> new LeaseRecord(name, owner, floor.token() + 1, ttl, ""))
+            .map(record -> new Stored(record, LeaseRecords.NO_VERSION))
+            .toList();
+    return writeThenRead(inserts, names).orElse(Taken.NOTHING);
+  }
+
+  /** Returns nothing if these grants need the usual requests. */
+  private Optional<Taken> writeThenRead(List<Stored> writes, Collection<String> names)
+      throws LeaseException {
+    long inserts = writes.stream().filter(RecordBackend::isInsert).count();
+    if (writes.isEmpty()
+        || writes.size() > MOST_WRITES_WITH_READ
+        || (inserts > 0 && inserts < writes.size())
+        || !records.readsWithWrites()
+        || !names.stream().allMatch(KeyedNames::isKey)
+        || writes.stream().anyMatch(write -> SessionView.sessionOf(write.version()).isPresent())) {
+      return Optional.empty();
+    }
+    Optional<WrittenAndRead> answer =
+        outages.watch(() -> records.writeThenRead(writes, withFloors(names)));
+    return answer.map(both -> new Taken(granted(writes, both.written()), both.found()));
+  }
+
+  private static boolean isInsert(Stored write) {
+    return write.version().equals(LeaseRecords.NO_VERSION);
+  }
+
+  private static Set<String> withFloors(Collection<String> names) {
+    Set<String> all = new LinkedHashSet<>(names);
+    all.add(FLOOR);
+    if (names.stream().anyMatch(KeyedNames::isKey)) {
+      all.add(KEY_FLOOR);
+    }
+    return all;
+  }
+
+  /**
+   * Writes the grants of the names that are free.
+   *
+   * @param known the records of the names and the floors; null if they have to be read
+   */
+  private Taken take(
+      Collection<String> names, Owner owner, Duration ttl, @Nullable Map<String, Stored> known)
+      throws LeaseException {
+    Set<String> asked =
+        records.readsInOneRequest() ? withFloors(names) : new LinkedHashSet<>(names);
     Map<String, Stored> found = new HashMap<>();
     Map<String, Sighting> seen =
         look(
             names,
             () -> {
-              found.putAll(view.read(asked));
+              found.putAll(known == null ? view.read(asked) : view.resolve(known));
               return found;
             });
     long now = clock.getAsLong();
@@ -156,7 +241,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
       free.keySet().removeIf(name -> refused.rests(name, now));
     }
     if (free.isEmpty()) {
-      return List.of();
+      return Taken.NOTHING;
     }
     long floor = storedFloor(found);
     long keyFloor =
@@ -176,16 +261,26 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
           long token = Math.max(floor, highest) + 1;
           writes.add(new Stored(new LeaseRecord(name, owner, token, ttl, ""), sighting.version()));
         });
+    Optional<Taken> inOneRequest = writeThenRead(writes, names);
+    if (inOneRequest.isPresent()) {
+      return inOneRequest.get();
+    }
     WriteResults results = new SessionView(records, owner.instance()::equals).writeAll(writes);
     noteFailures(names, results.failed(), ttl);
+    return new Taken(granted(writes, results.written()), null);
+  }
+
+  /** Notes the grants among the writes, and returns them. */
+  private List<Grant> granted(List<Stored> writes, Set<String> written) {
     List<Grant> grants = new ArrayList<>();
     for (Stored write : writes) {
       LeaseRecord record = write.record();
-      if (results.written().contains(record.name())) {
+      if (written.contains(record.name())) {
         sightings.granted(record, moment());
         releases.taken(record.name());
         refused.remove(record.name());
-        grants.add(new Grant(record.name(), owner, ttl, record.token()));
+        Owner owner = Objects.requireNonNull(record.holder());
+        grants.add(new Grant(record.name(), owner, record.ttl(), record.token()));
       }
     }
     return grants;
@@ -568,6 +663,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
       if (!free.isEmpty()) {
         long top = free.stream().mapToLong(stored -> stored.record().token()).max().orElseThrow();
         change(KEY_FLOOR, record -> record.raisedTo(top));
+        lastFloor = null;
         view.delete(free);
       }
     }

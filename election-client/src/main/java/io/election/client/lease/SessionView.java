@@ -87,7 +87,8 @@ final class SessionView implements LeaseRecords {
     return resolve(records.listHeld(prefix, enough));
   }
 
-  private Map<String, Stored> resolve(Map<String, Stored> found) throws LeaseException {
+  /** Shows records that were read without this view. */
+  Map<String, Stored> resolve(Map<String, Stored> found) throws LeaseException {
     Map<String, SessionId> attached = new HashMap<>();
     found.forEach(
         (name, stored) -> SessionId.of(stored.record()).ifPresent(id -> attached.put(name, id)));

@@ -72,8 +72,7 @@ record FenceRows(Table table, KeyReplica replica) implements FenceStore {
             Map<String, Fence> written = new HashMap<>();
             tokens.forEach(
                 (name, token) -> {
-                  if (table.rows.getOrDefault(name, 0L) < token
-                      && table.raise(name, token) == token) {
+                  if (table.raise(name, token) == token) {
                     written.put(name, new Row(this, name, token));
                   }
                 });

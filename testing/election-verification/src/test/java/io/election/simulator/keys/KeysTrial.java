@@ -37,6 +37,7 @@ public final class KeysTrial {
     STOPPED_CLOCKS,
     WITHOUT_RECORDS,
     SWEEP_BEFORE_INSERT,
+    SWEEP_BEFORE_GUESS,
     LATE_RAISE,
     RETURNING_KEY,
     CRASH_WITH_MANY_KEYS,
@@ -80,9 +81,14 @@ public final class KeysTrial {
     ledger.hasSoundClocks =
         scenario != Scenario.STOPPED_CLOCKS && scenario != Scenario.TRANSFERS_WITH_STOPPED_CLOCKS;
     sweepsRecords = scenario != Scenario.WITHOUT_RECORDS;
+    leases.readsWithWrites = world.random.nextInt(3) > 0;
     switch (scenario) {
       case RANDOM_FAULTS, STOPPED_CLOCKS, WITHOUT_RECORDS -> randomFaults();
-      case SWEEP_BEFORE_INSERT -> sweepBeforeInsert();
+      case SWEEP_BEFORE_INSERT -> {
+        leases.isSql = world.random.nextBoolean();
+        sweepBeforeInsert(start());
+      }
+      case SWEEP_BEFORE_GUESS -> sweepBeforeGuess();
       case LATE_RAISE -> lateRaise(frozen -> call(frozen, KEY));
       case LATE_RAISE_OF_A_SET ->
           lateRaise(frozen -> frozen.process.spawn(() -> frozen.incrementEach(keys(0), () -> {})));
@@ -189,9 +195,7 @@ public final class KeysTrial {
   }
 
   /** Y1: another grant and its sweep lie between a read and its insert. */
-  private void sweepBeforeInsert() {
-    leases.isSql = world.random.nextBoolean();
-    KeyReplica slow = start();
+  private void sweepBeforeInsert(KeyReplica slow) {
     slow.process.before.put(
         "write",
         () -> {
@@ -204,6 +208,15 @@ public final class KeysTrial {
     call(slow, KEY);
     requireNothingLeft();
     world.require(ledger.count(KEY) == 2, "a call has failed");
+  }
+
+  /** Y9: the same for a replica that has just seen the floors, and so inserts without a read. */
+  private void sweepBeforeGuess() {
+    leases.readsWithWrites = true;
+    KeyReplica slow = start();
+    call(slow, key(2));
+    world.pass(TTL / 10);
+    sweepBeforeInsert(slow);
   }
 
   /** Y2: a raise that has timed out inserts the swept row again, just before the check. */

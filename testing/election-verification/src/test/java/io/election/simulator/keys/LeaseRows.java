@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -24,6 +25,9 @@ record LeaseRows(Table table, KeyProcess process) implements LeaseRecords {
 
     /** If not, it is like Kubernetes: each name takes a request, and there are no sessions. */
     boolean isSql = true;
+
+    /** Whether a table of SQL is like PostgreSQL's at read committed. */
+    boolean readsWithWrites;
 
     private long versions;
 
@@ -69,6 +73,18 @@ record LeaseRows(Table table, KeyProcess process) implements LeaseRecords {
           }
           return new WriteResults(written, Map.of());
         });
+  }
+
+  @Override
+  public boolean readsWithWrites() {
+    return table.isSql && table.readsWithWrites;
+  }
+
+  /** Other replicas may write between the two statements. */
+  @Override
+  public Optional<WrittenAndRead> writeThenRead(List<Stored> writes, Collection<String> names)
+      throws LeaseException {
+    return Optional.of(new WrittenAndRead(writeAll(writes).written(), read(names)));
   }
 
   @Override
