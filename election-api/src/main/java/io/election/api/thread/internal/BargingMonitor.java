@@ -28,6 +28,7 @@ public final class BargingMonitor implements AutoCloseable {
   private static final long LONGEST_TRY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final ThreadLocal<Owned> OWNED = ThreadLocal.withInitial(Owned::new);
+  private static final ScopedValue<Boolean> URGENT = ScopedValue.newInstance();
   private static final VarHandle OWNER;
   private static final VarHandle QUEUES;
 
@@ -46,7 +47,7 @@ public final class BargingMonitor implements AutoCloseable {
     int count;
   }
 
-  private record Queues(Waiters platform, Waiters virtual) {}
+  private record Queues(Waiters urgent, Waiters platform, Waiters virtual) {}
 
   private volatile @Nullable Thread owner;
 
@@ -62,6 +63,11 @@ public final class BargingMonitor implements AutoCloseable {
 
   /** Makes a free monitor. */
   public BargingMonitor() {}
+
+  /** Runs a loop that all callers depend on, so that it never queues behind them. */
+  public static void runUrgently(Runnable loop) {
+    ScopedValue.where(URGENT, true).run(loop);
+  }
 
   /** Waits for the monitor, and ignores interrupts. The caller must close the result. */
   public BargingMonitor enter() {
@@ -115,10 +121,12 @@ public final class BargingMonitor implements AutoCloseable {
   private void park(Thread thread) {
     Queues present = queues;
     while (present == null) {
-      QUEUES.compareAndSet(this, null, new Queues(new Waiters(this), new Waiters(this)));
+      QUEUES.compareAndSet(
+          this, null, new Queues(new Waiters(this), new Waiters(this), new Waiters(this)));
       present = queues;
     }
-    (thread.isVirtual() ? present.virtual() : present.platform()).acquire(0);
+    Waiters usual = thread.isVirtual() ? present.virtual() : present.platform();
+    (URGENT.isBound() ? present.urgent() : usual).acquire(0);
     // The wait may have used up a wake-up that was meant for the thread's own loop.
     LockSupport.unpark(thread);
   }
@@ -139,6 +147,7 @@ public final class BargingMonitor implements AutoCloseable {
     owner = null;
     Queues present = queues;
     if (present != null) {
+      present.urgent().release(0);
       present.platform().release(0);
       present.virtual().release(0);
     }

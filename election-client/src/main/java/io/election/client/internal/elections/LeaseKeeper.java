@@ -147,7 +147,9 @@ abstract class LeaseKeeper implements KeySweep.Client {
     this.clock = clock;
     this.asking = asking;
     this.followed = new FollowedNames(this, asking);
-    this.thread = DaemonThreads.named("election-client", Survival.ofLoop(LOG, this::run));
+    this.thread =
+        DaemonThreads.named(
+            "election-client", Survival.ofLoop(LOG, () -> BargingMonitor.runUrgently(this::run)));
   }
 
   // What is known of leases. For any thread.

@@ -133,7 +133,7 @@ class VirtualCallersTest {
   }
 
   @Test
-  void threadsOfBothKindsExcludeEachOther() {
+  void threadsOfAllKindsExcludeEachOther() {
     Runnable often =
         () -> {
           for (int round = 0; round < 10_000; round++) {
@@ -145,12 +145,14 @@ class VirtualCallersTest {
           }
         };
 
+    Thread urgent = startPlatformThread(() -> BargingMonitor.runUrgently(often));
     IntStream.range(0, 8)
         .mapToObj(n -> n % 2 == 0 ? startPlatformThread(often) : Thread.startVirtualThread(often))
         .toList()
         .forEach(VirtualCallersTest::awaitEnd);
+    awaitEnd(urgent);
 
-    assertThat(count).isEqualTo(80_000);
+    assertThat(count).isEqualTo(90_000);
   }
 
   @Test
