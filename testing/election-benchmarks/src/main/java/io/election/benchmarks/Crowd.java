@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -33,16 +34,24 @@ final class Crowd implements AutoCloseable {
    *
    * @param classesFirst a class path that replaces classes of this version, or nothing
    * @param authority the file that vouches for the nodes, or nothing
+   * @param flags further ones for its JVM
    */
-  Crowd(String classesFirst, String engine, int clients, String urls, String authority)
+  Crowd(
+      String classesFirst,
+      String engine,
+      int clients,
+      String urls,
+      String authority,
+      List<String> flags)
       throws IOException {
     this.clients = clients;
     String path = System.getProperty("java.class.path");
     // One process stands for the machines of all clients. So both compilers run, and a ClientHello
     // has only the key share that the nodes choose.
-    List<String> command =
+    List<String> command = new ArrayList<>(List.of(LocalHost.jdk("java")));
+    command.addAll(flags);
+    command.addAll(
         List.of(
-            LocalHost.jdk("java"),
             "-Xms1g",
             "-Djdk.tls.namedGroups=x25519",
             "-cp",
@@ -51,7 +60,7 @@ final class Crowd implements AutoCloseable {
             engine,
             String.valueOf(clients),
             urls,
-            authority);
+            authority));
     // Only the nodes of a cluster have a core of their own.
     process =
         LoggedProcess.reporting(
@@ -66,9 +75,9 @@ final class Crowd implements AutoCloseable {
     changedNanos = System.nanoTime();
   }
 
-  /** Waits until all clients have joined and lead, and returns whether they did in time. */
-  boolean awaitCalm() throws InterruptedException {
-    return awaitRecovery(Duration.ofSeconds(30 + clients / 2)).isPresent();
+  /** Returns the seconds from the start until all clients led; nothing if they took too long. */
+  OptionalDouble awaitCalm() throws InterruptedException {
+    return awaitRecovery(Duration.ofSeconds(30 + clients / 2));
   }
 
   synchronized void faultBegins() {

@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 
 /**
  * A process with many real clients, each of which wants its own name. They join one after the
- * other. The process prints how many of them lead, whenever that number changes.
+ * other, unless the system property {@link #TOGETHER} is set. The process prints how many of them
+ * lead, whenever that number changes.
  */
 final class CrowdProcess {
 
   static final String USER = "crowd";
   static final String PASSWORD = "benchmark";
+  static final String TOGETHER = "crowd.together";
   static final Duration TTL = Duration.ofSeconds(5);
 
   private static final Logger LOG = Logger.getLogger("io.election");
@@ -41,7 +43,9 @@ final class CrowdProcess {
       String name = "client-" + client;
       Election election = open(name, arguments[0], arguments[2], arguments[3]).election(name);
       elections.add(election);
-      election.awaitLeadership(Duration.ofSeconds(1));
+      if (!Boolean.getBoolean(TOGETHER)) {
+        election.awaitLeadership(Duration.ofSeconds(1));
+      }
     }
   }
 

@@ -32,6 +32,7 @@ final class CrowdedCluster implements AutoCloseable {
   private final @Nullable NodeCertificates certificates;
   private final int percent;
   private final Map<Integer, ProcessorShare> shares = new TreeMap<>();
+  private final @Nullable Path hosts;
   private final ProcessCluster nodes;
   private final List<LoggedProcess> runs = new ArrayList<>();
 
@@ -41,25 +42,39 @@ final class CrowdedCluster implements AutoCloseable {
    * @param compilers 1 as with {@code node.flags}, or 2 as with plain {@code java -jar}
    * @param percent how much of the core each node may use from the fault on; 100 sets no limit
    * @param certificates null for a cluster without TLS, which demands a password
+   * @param hasNames whether nodes have host names. Clients compare no URLs on loopback (rule K23)
    */
   CrowdedCluster(
       Path jar,
       int compilers,
       int percent,
       @Nullable NodeCertificates certificates,
+      boolean hasNames,
       List<String> settings)
       throws Exception {
     this.jar = jar;
     this.percent = percent;
     this.certificates = certificates;
+    this.hosts = hasNames ? Objects.requireNonNull(certificates).writeHosts() : null;
     List<String> all = new ArrayList<>(settings);
+    all.add("quarkus.http.host=127.0.0.1");
     all.addAll(certificates == null ? login() : certificates.settings());
-    List<String> flags = List.of("-XX:TieredStopAtLevel=" + (compilers == 1 ? 1 : 4), "-Xmx256m");
+    List<String> flags = new ArrayList<>(resolverFlags());
+    flags.addAll(List.of("-XX:TieredStopAtLevel=" + (compilers == 1 ? 1 : 4), "-Xmx256m"));
     ProcessCluster.Launcher launcher = Programs.plainNode(jar, flags, all);
     nodes =
         new ProcessCluster(
-            (cluster, node) ->
-                inShare(node, Programs.pinned(CORE, launcher.command(cluster, node))));
+            new ProcessCluster.Launcher() {
+              @Override
+              public List<String> command(ProcessCluster cluster, int node) {
+                return inShare(node, Programs.pinned(CORE, launcher.command(cluster, node)));
+              }
+
+              @Override
+              public String host(int node) {
+                return hasNames ? "node-" + node : launcher.host(node);
+              }
+            });
     nodes.startAll();
     for (int node : ProcessCluster.NODES) {
       nodes.process(node).awaitOutput("leads in term");
@@ -81,6 +96,13 @@ final class CrowdedCluster implements AutoCloseable {
         "quarkus.security.users.embedded.roles." + user + "=admin");
   }
 
+  /** Returns the flags with which a JVM finds the nodes. */
+  List<String> resolverFlags() {
+    return hosts == null
+        ? List.of()
+        : List.of("-Djdk.net.hosts.file=" + hosts, "-Dvertx.disableDnsResolver=true");
+  }
+
   String urls() {
     return ProcessCluster.NODES.stream().map(this::url).collect(Collectors.joining(","));
   }
@@ -100,7 +122,9 @@ final class CrowdedCluster implements AutoCloseable {
   void addRun() {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "while :; do \"$@\"; sleep 1; done", "sh"));
-    command.addAll(LocalHost.java("-jar", jar.toString(), "run"));
+    List<String> arguments = new ArrayList<>(resolverFlags());
+    arguments.addAll(List.of("-jar", jar.toString(), "run"));
+    command.addAll(LocalHost.java(arguments.toArray(String[]::new)));
     ProcessCluster.NODES.forEach(node -> command.add("--url=" + url(node)));
     command.add("--election=run-" + runs.size());
     command.add(
@@ -172,8 +196,8 @@ final class CrowdedCluster implements AutoCloseable {
   /** Asks for the health of a node on a new connection, and returns the exit code of curl. */
   int probe(int node) {
     // Like the probes of Kubernetes, this one does not check the certificate.
-    List<String> command =
-        List.of("curl", "-sfk", "--noproxy", "*", "-m", "10", url(node) + "/q/health/live");
+    String url = url(node).replace("node-" + node, "127.0.0.1") + "/q/health/live";
+    List<String> command = List.of("curl", "-sfk", "--noproxy", "*", "-m", "10", url);
     Path log = nodes.log(node).resolveSibling("probes.log");
     try (LoggedProcess curl = new LoggedProcess(Programs.pinned(Crowd.CORE, command), log)) {
       return curl.exitCode();

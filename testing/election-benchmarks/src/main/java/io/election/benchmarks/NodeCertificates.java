@@ -53,6 +53,12 @@ record NodeCertificates(Path directory) {
     return directory.resolve(TRUSTED);
   }
 
+  /** Writes a file of hosts that puts the names in the certificates on loopback. */
+  Path writeHosts() throws IOException {
+    return Files.writeString(
+        directory.resolve("hosts"), "127.0.0.1 localhost node-1 node-2 node-3\n");
+  }
+
   /** Gives each node a new certificate for its key, which the trusted one then vouches for. */
   void renew() {
     for (int node : ProcessCluster.NODES) {

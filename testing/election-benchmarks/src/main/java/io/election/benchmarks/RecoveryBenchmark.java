@@ -29,6 +29,8 @@ final class RecoveryBenchmark {
   private final List<String> contenders;
   private final String baselineJar;
   private final String clientClasses;
+  private final boolean hasNames;
+  private final boolean startsTogether;
   private final int compilers;
   private final int share;
   private final Duration age;
@@ -54,6 +56,9 @@ final class RecoveryBenchmark {
     contenders = options.choices("--contenders", "election", "election,native-tls,baseline");
     baselineJar = options.text("--baseline-jar", "");
     clientClasses = options.text("--client-class-path", "");
+    hasNames = options.choices("--hosts", "loopback", "loopback,names").get(0).equals("names");
+    startsTogether =
+        options.choices("--start", "singly", "singly,together").get(0).equals("together");
     compilers = Integer.parseInt(options.choices("--compilers", "1", "1,2").get(0));
     share = options.number("--share", 100);
     age = Duration.ofSeconds(options.count("--age", 0));
@@ -66,6 +71,8 @@ final class RecoveryBenchmark {
       throw new BenchmarkOptions.Unusable("the contender baseline needs --baseline-jar");
     } else if (faults.contains("renewal") && keys.contains("none")) {
       throw new BenchmarkOptions.Unusable("the fault renewal needs TLS");
+    } else if (hasNames && keys.contains("none")) {
+      throw new BenchmarkOptions.Unusable("--hosts names needs TLS");
     } else if (share < 10) {
       throw new BenchmarkOptions.Unusable("--share needs at least 10 percent of a core");
     }
@@ -77,8 +84,8 @@ final class RecoveryBenchmark {
     Markdown.line("%s.", Readings.machine());
     if (engine.equals("raft")) {
       Markdown.table(
-          "clients | TLS | transport | fault | nodes | most names lost | all lead again after"
-              + " | new leader after | further leaders | probes: longest wait; failed");
+          "clients | TLS | transport | fault | nodes | all lead at first after | most names lost"
+              + " | all lead again after | new leader after | further leaders | probes: longest wait; failed");
     } else {
       Markdown.table("clients | engine | most names lost | all lead again after the outage");
     }
@@ -117,6 +124,7 @@ final class RecoveryBenchmark {
                 compilers,
                 share,
                 trial.key().equals("none") ? null : NodeCertificates.create(trial.key()),
+                hasNames,
                 settings(trial));
         Crowd crowd =
             new Crowd(
@@ -124,14 +132,16 @@ final class RecoveryBenchmark {
                 engine,
                 trial.clients(),
                 cluster.urls(),
-                cluster.authority())) {
+                cluster.authority(),
+                flagsOfCrowd(cluster.resolverFlags()))) {
       for (int run = 0; run < runs; run++) {
         cluster.addRun();
       }
       Thread.sleep(Math.max(0, Duration.between(Instant.now(), aged).toMillis()));
-      if (!crowd.awaitCalm()) {
+      OptionalDouble start = crowd.awaitCalm();
+      if (start.isEmpty()) {
         failures += isBaseline ? 0 : 1;
-        Markdown.row("%s | | %s | | |", trial.cells(), TOO_MANY);
+        Markdown.row("%s | %s | | | | |", trial.cells(), TOO_MANY);
         return;
       }
       Instant began = Instant.now();
@@ -146,14 +156,21 @@ final class RecoveryBenchmark {
           failures++;
         }
         Markdown.row(
-            "%s | %d | %s | %s | %s",
+            "%s | %s | %d | %s | %s | %s",
             trial.cells(),
+            cell(start),
             crowd.mostLost(),
             cell(seconds),
             cells(began, cluster.leaderships().tailMap(began)),
             probes.finish());
       }
     }
+  }
+
+  private List<String> flagsOfCrowd(List<String> ofResolver) {
+    List<String> flags = new ArrayList<>(ofResolver);
+    flags.add("-D" + CrowdProcess.TOGETHER + "=" + startsTogether);
+    return flags;
   }
 
   private List<String> settings(Trial trial) {
@@ -174,8 +191,9 @@ final class RecoveryBenchmark {
         database.primary().restart();
       }
       String urls = EtcdServers.addresses(server.ports());
-      try (Crowd crowd = new Crowd(clientClasses, engine, clients, urls, "")) {
-        if (!crowd.awaitCalm()) {
+      try (Crowd crowd =
+          new Crowd(clientClasses, engine, clients, urls, "", flagsOfCrowd(List.of()))) {
+        if (crowd.awaitCalm().isEmpty()) {
           throw new AssertionError(TOO_MANY);
         }
         server.kill();
