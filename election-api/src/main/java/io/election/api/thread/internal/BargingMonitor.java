@@ -154,8 +154,9 @@ public final class BargingMonitor implements AutoCloseable {
   }
 
   /** Only queues threads and wakes the first. The monitor has the state. */
-  @SuppressWarnings("serial")
   private static final class Waiters extends AbstractQueuedSynchronizer {
+    private static final long serialVersionUID = 1;
+
     private final transient BargingMonitor monitor;
 
     Waiters(BargingMonitor monitor) {

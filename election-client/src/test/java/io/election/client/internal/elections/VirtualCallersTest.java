@@ -56,7 +56,7 @@ class VirtualCallersTest {
                 .open();
         carriers) {
       Election election = elections.election("billing");
-      election.awaitLeadership(Duration.ofMinutes(1)).orElseThrow();
+      assertThat(election.awaitLeadership(Duration.ofMinutes(1))).isPresent();
       LeaseKeeper keeper = ((LeasedElection) election).keeper;
       CompletableFuture<Thread> renewing = new CompletableFuture<>();
       CountDownLatch callerWaits = new CountDownLatch(1);
