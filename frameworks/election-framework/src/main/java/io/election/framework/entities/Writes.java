@@ -95,6 +95,7 @@ final class Writes {
 
   private boolean isWritten(Object entity, EntityEntry entry) {
     return entry.isExistsInDatabase()
+        && !(entry.getStatus() == Status.MANAGED && held.values.isPlainlyUnchanged(entity, entry))
         && !OutdatedEntities.isVersioned(entry.getPersister())
         && !call.own.contains(entry)
         && !isOwnRow(entry)
