@@ -29,6 +29,9 @@ final class Crowd implements AutoCloseable {
   private long faultNanos = System.nanoTime();
   private long changedNanos = faultNanos;
 
+  /** An overloaded process reports late, so its silence shows no recovery. */
+  private long reportedNanos = faultNanos;
+
   /**
    * Starts the process, whose clients then join.
    *
@@ -70,9 +73,12 @@ final class Crowd implements AutoCloseable {
   }
 
   private synchronized void note(int count) {
+    reportedNanos = System.nanoTime();
+    if (count != leading) {
+      changedNanos = reportedNanos;
+    }
     leading = count;
     fewest = Math.min(fewest, count);
-    changedNanos = System.nanoTime();
   }
 
   /** Returns the seconds from the start until all clients led; nothing if they took too long. */
@@ -94,7 +100,7 @@ final class Crowd implements AutoCloseable {
         if (look % LOOKS_BETWEEN_REPORTS == 0) {
           Markdown.progress("clients that lead", leading, clients);
         }
-        if (leading == clients && Samples.millisSince(changedNanos) > CALM.toMillis()) {
+        if (leading == clients && reportedNanos - changedNanos > CALM.toNanos()) {
           return OptionalDouble.of((changedNanos - faultNanos) / 1e9);
         } else if (leading < clients && Samples.millisSince(faultNanos) > limit.toMillis()) {
           return OptionalDouble.empty();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * A process with many real clients, each of which wants its own name. They join one after the
  * other, unless the system property {@link #TOGETHER} is set. The process prints how many of them
- * lead, whenever that number changes.
+ * lead, twenty times a second.
  */
 final class CrowdProcess {
 
@@ -64,14 +64,9 @@ final class CrowdProcess {
   }
 
   private static void report(List<Election> elections) {
-    long reported = -1;
     try {
       while (true) {
-        long leading = elections.stream().filter(Election::isLeader).count();
-        if (leading != reported) {
-          System.out.println(leading);
-          reported = leading;
-        }
+        System.out.println(elections.stream().filter(Election::isLeader).count());
         Thread.sleep(50);
       }
     } catch (InterruptedException ended) {
