@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A part of {@code .ci/long} cannot pass without its tests, and no long test lacks a part. */
+/**
+ * A part of {@code .ci/long} cannot pass without its tests. No long test lacks a part, and no part
+ * lacks a group.
+ */
 class LongPartsTest {
 
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -25,13 +28,17 @@ class LongPartsTest {
   private static final Pattern BUILT = Pattern.compile(" -pl (\\S+)");
   private static final Pattern SELECTED = Pattern.compile(" -D(?:it\\.)?test='?([^' ]+)");
   private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?abstract class ");
+  private static final Pattern GROUP = Pattern.compile("(?m)^#   ([a-z]+): ");
+  private static final Pattern FUNCTION = Pattern.compile("(?m)^([a-z]+)\\(\\) ");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| .* \\| `(.*)` \\|$");
+  private static final Path SCRIPT = PROJECT.resolve(".ci/long");
 
   @TempDir Path build;
 
   @Test
   void eachLongClassHasAPart() throws IOException {
     List<String> calls =
-        LocalHost.read(PROJECT.resolve(".ci/long"))
+        LocalHost.read(SCRIPT)
             .replace("\\\n", " ")
             .lines()
             .filter(line -> line.contains("-Dexcluded.tests=pictures"))
@@ -47,6 +54,39 @@ class LongPartsTest {
 
     assertThat(withPart).contains("io/election/faults/SoakIT");
     assertThat(withoutPart).isEmpty();
+  }
+
+  @Test
+  void allGroupsTogetherRunEachPartOnce() throws IOException {
+    // Apart from the wrapper of Maven, each function that is no part has an underscore.
+    List<String> parts =
+        words(FUNCTION, LocalHost.read(SCRIPT)).filter(name -> !name.equals("mvn")).toList();
+
+    assertThat(parts).contains("soak").doesNotContainAnyElementsOf(groups());
+    assertThat(listed(List.of())).containsExactlyInAnyOrderElementsOf(parts);
+    assertThat(listed(groups())).containsExactlyInAnyOrderElementsOf(parts);
+  }
+
+  @Test
+  void partsAndGroupsCanBeMixed() throws IOException {
+    assertThat(listed(List.of("load", "soak", "stress"))).containsExactly("load", "soak", "fuzz");
+  }
+
+  @Test
+  void anUnknownNameIsRefused() throws IOException {
+    try (LoggedProcess script = list(List.of("storage", "stor.*"))) {
+      assertThat(script.exitCode()).isEqualTo(2);
+      assertThat(script.errors()).startsWith("there is no group or part 'stor.*'");
+      assertThat(script.output()).isEmpty();
+    }
+  }
+
+  @Test
+  void theGuideForContributorsHasOneRowForEachGroup() {
+    String guide = LocalHost.read(PROJECT.resolve("CONTRIBUTING.md"));
+    String table = guide.substring(guide.indexOf("| group of `.ci/long` |")).split("\n\n", 2)[0];
+
+    assertThat(words(ROW, table)).containsExactlyInAnyOrderElementsOf(groups());
   }
 
   @Test
@@ -67,6 +107,23 @@ class LongPartsTest {
 
     assertThat(unmatched("-Dtest=FirstTest,RenamedTest,EmptyTest,stTest", "-Dit.test=EarlierIT"))
         .containsExactly("RenamedTest", "EmptyTest", "stTest", "EarlierIT");
+  }
+
+  private static List<String> groups() {
+    return words(GROUP, LocalHost.read(SCRIPT)).toList();
+  }
+
+  private List<String> listed(List<String> names) throws IOException {
+    try (LoggedProcess script = list(names)) {
+      assertThat(script.exitCode()).as(script.report()).isZero();
+      return script.output().lines().toList();
+    }
+  }
+
+  private LoggedProcess list(List<String> names) throws IOException {
+    List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), "--list"));
+    command.addAll(names);
+    return LoggedProcess.start(build, Map.of(), command);
   }
 
   private Path report(String plugin, String name, String content) throws IOException {
