@@ -10,6 +10,7 @@ import io.election.client.lease.RecordBackend;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,6 +87,33 @@ class VirtualCallersTest {
 
       await(writes);
     }
+  }
+
+  @Test
+  void clientsThreadWaitsInAnotherQueueThanCallers() {
+    try (LeasedElections elections =
+            LeasedElections.on(clock -> new RecordBackend(new KeyTable(), clock)).open();
+        var _ = outer.enter()) {
+      CompletableFuture<Thread> renewing = new CompletableFuture<>();
+      ((LeasedElection) elections.election("billing"))
+          .keeper.execute(
+              () -> {
+                renewing.complete(Thread.currentThread());
+                takeBoth();
+              });
+
+      Object ofCallers = awaitQueue(startPlatformThread(this::takeBoth));
+
+      assertThat(awaitQueue(startPlatformThread(this::takeBoth))).isSameAs(ofCallers);
+      assertThat(awaitQueue(await(renewing))).isNotSameAs(ofCallers);
+    }
+  }
+
+  private static Object awaitQueue(Thread thread) {
+    await(
+        thread + " is in a queue",
+        () -> LockSupport.getBlocker(thread) instanceof AbstractQueuedSynchronizer);
+    return LockSupport.getBlocker(thread);
   }
 
   @Test
