@@ -191,7 +191,7 @@ public final class ApplicationWork {
    *     not in any bounded time
    */
   public CompletionStage<Void> leadershipEnded(LeadershipLost event) {
-    List<GuardedCall> running = calls.guarded();
+    List<DrainHold> running = calls.underWay();
     if (!running.isEmpty()) {
       threads.outlasting.add(running);
       threads.watch.look();

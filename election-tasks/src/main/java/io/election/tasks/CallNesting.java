@@ -38,24 +38,20 @@ public final class CallNesting {
   /** Returns the calls that the calling thread has entered, the innermost first. */
   public static List<GuardedCall> ofThisThread() {
     return CallScope.all(GuardedCall.class).stream()
-        .filter(CallNesting::isOfThisThread)
+        .filter(GuardedCall::isOfThisThread)
         .distinct()
         .toList();
   }
 
   /** Returns the innermost of these calls that matches. */
   public static Optional<GuardedCall> findInThisThread(Predicate<GuardedCall> matches) {
-    return CallScope.first(GuardedCall.class, call -> matches.test(call) && isOfThisThread(call));
-  }
-
-  private static boolean isOfThisThread(GuardedCall call) {
-    return Thread.currentThread().equals(call.stop.thread());
+    return CallScope.first(GuardedCall.class, call -> matches.test(call) && call.isOfThisThread());
   }
 
   /** Returns whether the calling thread has entered a call of this hold of an election. */
   static boolean hasEntered(NameHold hold, Election election) {
     GuardedCall around = around(election);
-    return (around != null && hold.equals(around.hold()) && isOfThisThread(around))
+    return (around != null && hold.equals(around.hold()) && around.isOfThisThread())
         || findInThisThread(call -> hold.equals(call.hold())).isPresent();
   }
 

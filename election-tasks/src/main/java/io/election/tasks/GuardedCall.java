@@ -53,7 +53,6 @@ public final class GuardedCall extends DrainHold
   /** Null in {@code runOnce}, and for a call that has not got its name. */
   final @Nullable Election election;
 
-  final @Nullable LeaderCalls awaitedBy;
   final CallLease lease;
   final CallStop stop = new CallStop(this);
 
@@ -88,12 +87,11 @@ public final class GuardedCall extends DrainHold
       @Nullable GuardedCall around,
       FiringFacts firing,
       Supplier<CallLease> leased) {
-    super(description);
+    super(description, election == null ? null : LeaderCalls.of(election));
     this.election = election;
     this.outermost = around == null ? this : around.outermost;
     this.firing = firing;
     this.turns = around == null ? Map.of() : around.turns;
-    this.awaitedBy = election == null ? null : LeaderCalls.of(election);
     if (awaitedBy != null) {
       // Before the lease is read, so that no hand-over slips in between.
       awaitedBy.add(this);
@@ -418,6 +416,23 @@ public final class GuardedCall extends DrainHold
   /** Returns the run that it carries out or is a part of; empty for a direct call. */
   public Optional<RunIdentity> identity() {
     return Optional.ofNullable(firing.identity);
+  }
+
+  // The view of a drain
+
+  @Override
+  protected boolean checkLease() {
+    return stop.checkLease();
+  }
+
+  @Override
+  protected boolean isWorkingRun() {
+    return !isInner() && firing.identity != null && leads && lease.covers(this);
+  }
+
+  @Override
+  protected boolean isOfThisThread() {
+    return Thread.currentThread().equals(stop.thread());
   }
 
   // The end

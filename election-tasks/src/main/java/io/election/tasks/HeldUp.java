@@ -2,6 +2,7 @@ package io.election.tasks;
 
 import io.election.api.LeaderCall;
 import io.election.api.Registration;
+import io.election.api.thread.CallScope;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,8 +58,8 @@ public final class HeldUp<T> extends CompletableFuture<T> {
 
   private static void setWaiting(boolean waits) {
     WORK.get().forEach(work -> work.waitsForHandOver(waits));
-    for (GuardedCall call : CallNesting.ofThisThread()) {
-      if (call.awaitedBy != null) {
+    for (DrainHold call : CallScope.all(DrainHold.class)) {
+      if (call.awaitedBy != null && call.isOfThisThread()) {
         call.awaitedBy.waitsForHandOver(call, waits);
       }
     }

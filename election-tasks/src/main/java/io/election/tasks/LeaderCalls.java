@@ -20,16 +20,6 @@ public final class LeaderCalls {
   public interface Awaited {
     /** Those of this election; null if it stands for one that waits for no calls. */
     @Nullable LeaderCalls leaderCalls();
-
-    /** Returns the lock of this election; null if nothing has asked for its name on demand. */
-    default @Nullable NameLock nameLock() {
-      return null;
-    }
-
-    /** Returns whether its name is {@link io.election.api.Exclusive}. */
-    default boolean isExclusive() {
-      return false;
-    }
   }
 
   private static final long FIRST_DECISION_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -62,19 +52,19 @@ public final class LeaderCalls {
   }
 
   /**
-   * Work other than a {@link GuardedCall} begins. The caller asks {@code isLeader()} afterwards, so
-   * that a hand-over that begins in between waits in vain rather than not at all.
+   * Work other than a guarded call begins. The caller asks {@code isLeader()} afterwards, so that a
+   * hand-over that begins in between waits in vain rather than not at all.
    *
    * @param description names the call in the log if a drain waits for it
    * @return to be completed when the call has ended, in whatever way
    */
   public CompletableFuture<Void> begin(String description) {
-    DrainHold hold = new DrainHold(description);
+    DrainHold hold = new DrainHold(description, this);
     add(hold);
     return hold.end;
   }
 
-  void add(DrainHold hold) {
+  public void add(DrainHold hold) {
     underWay.add(hold);
     hold.end.whenComplete(
         (ended, failure) -> {
@@ -105,7 +95,7 @@ public final class LeaderCalls {
   }
 
   /** No later drain waits for this call. */
-  void forget(DrainHold hold) {
+  public void forget(DrainHold hold) {
     underWay.remove(hold);
   }
 
@@ -113,11 +103,8 @@ public final class LeaderCalls {
     isDecided = true;
   }
 
-  List<GuardedCall> guarded() {
-    return underWay.stream()
-        .filter(GuardedCall.class::isInstance)
-        .map(GuardedCall.class::cast)
-        .toList();
+  List<DrainHold> underWay() {
+    return List.copyOf(underWay);
   }
 
   /**
@@ -125,13 +112,8 @@ public final class LeaderCalls {
    * since a false answer abandons the run (rule J16).
    */
   public Optional<String> workingRun() {
-    return guarded().stream()
-        .filter(
-            call ->
-                !call.isInner()
-                    && call.identity().isPresent()
-                    && call.leads()
-                    && call.lease.covers(call))
+    return underWay.stream()
+        .filter(DrainHold::isWorkingRun)
         .map(call -> call.description)
         .distinct()
         .sorted()
@@ -158,7 +140,7 @@ public final class LeaderCalls {
    * those, since they may never end; calls that begin afterwards are not affected.
    */
   Runnable abandonment() {
-    List<DrainHold> present = List.copyOf(underWay);
+    List<DrainHold> present = underWay();
     return () -> present.forEach(underWay::remove);
   }
 }

@@ -19,6 +19,17 @@ import org.jspecify.annotations.Nullable;
  * holder (rules O1, O2, O9). No method blocks. Safe for use by any thread.
  */
 public final class NameLock {
+  /** An election whose name can be a lock. */
+  public interface Lockable extends LeaderCalls.Awaited {
+    /** Returns its lock; null if nothing has asked for that. */
+    @Nullable NameLock nameLock();
+
+    /** Returns whether its name is {@link io.election.api.Exclusive}. */
+    default boolean isExclusive() {
+      return false;
+    }
+  }
+
   /** {@link #turn} returns this if nothing is left to watch. */
   public static final long IDLE = -1;
 
@@ -64,8 +75,8 @@ public final class NameLock {
   }
 
   /** Returns the lock of an election, even if that was entered later; null if it has none. */
-  public static @Nullable NameLock of(Election election) {
-    return election instanceof LeaderCalls.Awaited ours ? ours.nameLock() : null;
+  public static @Nullable NameLock of(@Nullable Election election) {
+    return election instanceof Lockable ours ? ours.nameLock() : null;
   }
 
   /** Returns the lock of an election that is held on demand; null for any other. */
@@ -76,7 +87,7 @@ public final class NameLock {
 
   /** O13: returns whether the work of an election runs under its lock, or not at all. */
   public static boolean isExclusive(@Nullable Election election) {
-    return election instanceof LeaderCalls.Awaited ours && ours.isExclusive();
+    return election instanceof Lockable ours && ours.isExclusive();
   }
 
   /** Returns whether a call holds the name or waits for it. */

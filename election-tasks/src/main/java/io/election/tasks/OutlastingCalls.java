@@ -11,20 +11,20 @@ final class OutlastingCalls implements Watch.Duty {
 
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final Set<GuardedCall> calls = ConcurrentHashMap.newKeySet();
+  private final Set<DrainHold> calls = ConcurrentHashMap.newKeySet();
   private final LongSupplier clock;
 
   OutlastingCalls(LongSupplier clock) {
     this.clock = clock;
   }
 
-  void add(List<GuardedCall> running) {
+  void add(List<DrainHold> running) {
     calls.addAll(running);
   }
 
   @Override
   public long look() {
-    calls.removeIf(call -> call.stop.checkLease());
+    calls.removeIf(DrainHold::checkLease);
     return calls.isEmpty() ? Watch.ON_NEWS : clock.getAsLong() + LOOK_NANOS;
   }
 }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A name in virtual time, which counts what its lock and its calls ask it. */
-final class CountingName implements NameCampaign, Election, LeaderCalls.Awaited {
+final class CountingName implements NameCampaign, Election, NameLock.Lockable {
   long now;
   long questions;
   boolean isAsking;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * stops and starts again. So it remembers their tasks and listeners, and hands them to the real
  * election of each start.
  */
-final class RestartableElection implements Election, LeaderCalls.Awaited, GivesWay, QuietElection {
+final class RestartableElection implements Election, NameLock.Lockable, GivesWay, QuietElection {
 
   /** Only that of the default election has an effect. */
   final Candidacy candidacy = new Candidacy();
@@ -136,7 +136,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
 
   @Override
   public @Nullable NameLock nameLock() {
-    return real instanceof LeaderCalls.Awaited ours ? ours.nameLock() : null;
+    return NameLock.of(real);
   }
 
   @Override

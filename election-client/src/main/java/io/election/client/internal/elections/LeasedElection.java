@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * without {@code public} are for the keeper's thread.
  */
 public final class LeasedElection
-    implements Election, LeadershipView, LeaderCalls.Awaited, GivesWay, QuietElection {
+    implements Election, LeadershipView, NameLock.Lockable, GivesWay, QuietElection {
 
   /** Null until its name is asked for on demand. */
   volatile DemandedNames.@Nullable Demanded demanded;

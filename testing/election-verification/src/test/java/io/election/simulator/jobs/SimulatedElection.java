@@ -24,7 +24,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /** One replica's side of the ideal election. A hand-over waits for the product's own holds. */
-final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMarks {
+final class SimulatedElection implements Election, NameLock.Lockable, LeaderMarks {
 
   static final long DRAIN_TIMEOUT = 25_000;
 

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the product's lock of one key with the lease session and the sweep of its replica. */
-final class KeyCampaign implements NameCampaign, Election, LeaderCalls.Awaited, LeadershipView {
+final class KeyCampaign implements NameCampaign, Election, NameLock.Lockable, LeadershipView {
   private final KeyReplica replica;
   private final String key;
   private final NameLock lock;

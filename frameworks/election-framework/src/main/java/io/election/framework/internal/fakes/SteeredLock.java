@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param lock returns the election of that lock; empty while the fake decides
  */
 public record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
-    implements Election, LeaderCalls.Awaited, QuietElection {
+    implements Election, NameLock.Lockable, QuietElection {
 
   private Election deciding() {
     return lock.get().orElse(fake);
