@@ -38,7 +38,7 @@
   </Match>
   <!-- No two subscriptions have the same number. -->
   <Match>
-    <Class name="io.election.tasks.EventDispatcher$Subscription"/>
+    <Class name="io.election.tasks.internal.work.EventDispatcher$Subscription"/>
     <Bug pattern="EQ_COMPARETO_USE_OBJECT_EQUALS"/>
   </Match>
   <!-- The one place is called with the lock held. -->
@@ -279,7 +279,7 @@
   </Match>
   <!-- The finally block unlocks the list of all locks that were taken. -->
   <Match>
-    <Class name="io.election.tasks.KeyFence"/>
+    <Class name="io.election.tasks.internal.calls.KeyFence"/>
     <Method name="raiseTogether"/>
     <Bug pattern="UL_UNRELEASED_LOCK"/>
   </Match>

@@ -23,7 +23,7 @@ import io.election.member.runtime.MemberElections;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
 import io.election.member.runtime.Providers;
-import io.election.tasks.ApplicationWork;
+import io.election.tasks.internal.work.ApplicationWork;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -12,7 +12,7 @@ import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import io.election.storage.file.FileElectionStoreFactory;
-import io.election.tasks.Worker;
+import io.election.tasks.internal.work.Worker;
 import io.election.transport.stream.StreamTransportFactory;
 import java.io.File;
 import java.io.IOException;

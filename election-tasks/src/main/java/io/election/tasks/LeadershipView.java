@@ -21,7 +21,7 @@ public interface LeadershipView {
    */
   record Glance(long term, long leaseUntilNanos, boolean leads, long atNanos) {
 
-    long leaseRemainingNanos() {
+    public long leaseRemainingNanos() {
       return leads ? leaseUntilNanos - atNanos : 0;
     }
   }

@@ -9,7 +9,7 @@ import io.election.api.MembersControl;
 import io.election.api.MembersResult;
 import io.election.engine.Effect;
 import io.election.engine.Input;
-import io.election.tasks.HeldUp;
+import io.election.tasks.internal.work.HeldUp;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

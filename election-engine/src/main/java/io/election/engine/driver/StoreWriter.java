@@ -6,7 +6,7 @@ import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.thread.Survival;
 import io.election.engine.Input;
-import io.election.tasks.Worker;
+import io.election.tasks.internal.work.Worker;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 

@@ -6,7 +6,7 @@ import io.election.api.HandOverResult;
 import io.election.api.LeadershipAcquired;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.fixtures.Awaiting;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

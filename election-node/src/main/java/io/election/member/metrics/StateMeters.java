@@ -7,7 +7,7 @@ import io.election.api.Impediment;
 import io.election.api.internal.QuietElection;
 import io.election.api.log.LogQueue;
 import io.election.engine.driver.NamedTally;
-import io.election.tasks.NameLock;
+import io.election.tasks.internal.calls.NameLock;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

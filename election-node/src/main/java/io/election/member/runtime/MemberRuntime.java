@@ -31,7 +31,7 @@ import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.peer.ObservedTransport;
-import io.election.tasks.ListenerFailures;
+import io.election.tasks.internal.work.ListenerFailures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

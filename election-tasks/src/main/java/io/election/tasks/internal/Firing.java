@@ -1,9 +1,9 @@
 package io.election.tasks.internal;
 
 import io.election.api.lease.JobRecord.Outcome;
-import io.election.tasks.ClaimedRun;
-import io.election.tasks.FailureText;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.ClaimedRun;
+import io.election.tasks.internal.calls.FailureText;
+import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobRequest;

@@ -2,7 +2,7 @@ package io.election.tasks.internal;
 
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.log.QueuedLogger;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.schedule.CallTurn;
 import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.MethodLock;

@@ -1,6 +1,6 @@
 package io.election.tasks.internal;
 
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package io.election.tasks.internal;
 
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Outcome;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;

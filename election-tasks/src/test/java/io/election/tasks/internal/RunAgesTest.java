@@ -3,7 +3,7 @@ package io.election.tasks.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.NotLeaderException.Reason;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import io.election.api.internal.QuietElection;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
-import io.election.tasks.NameLock;
+import io.election.tasks.internal.calls.NameLock;
 import io.election.tasks.schedule.JobRunner;
 import java.time.Duration;
 import java.time.Instant;

@@ -13,7 +13,7 @@ import io.election.fixtures.LogLines;
 import io.election.fixtures.servers.Ports;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.member.keys.KeySource;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

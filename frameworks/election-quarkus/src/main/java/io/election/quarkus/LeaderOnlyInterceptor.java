@@ -8,7 +8,7 @@ import io.election.framework.calls.internal.SubscribedCall;
 import io.election.framework.internal.GuardAnnotation;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.quarkus.internal.ElectionBeans;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import io.smallrye.mutiny.Context;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;

@@ -3,7 +3,7 @@ package io.election.spring;
 import io.election.api.Registration;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.SubscribedCall;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

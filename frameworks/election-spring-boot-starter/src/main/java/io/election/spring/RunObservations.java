@@ -1,7 +1,7 @@
 package io.election.spring;
 
-import io.election.tasks.GuardedCall;
-import io.election.tasks.RunIdentity;
+import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.RunIdentity;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;

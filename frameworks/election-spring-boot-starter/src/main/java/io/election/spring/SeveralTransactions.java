@@ -1,7 +1,7 @@
 package io.election.spring;
 
 import io.election.framework.calls.internal.OuterTransactions;
-import io.election.tasks.TransactionEnd;
+import io.election.tasks.internal.calls.TransactionEnd;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.election.spring;
 
 import io.election.api.Election;
 import io.election.framework.jobs.SchedulerHost;
-import io.election.tasks.RunIdentity;
+import io.election.tasks.internal.calls.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Instant;

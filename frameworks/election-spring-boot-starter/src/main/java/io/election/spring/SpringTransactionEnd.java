@@ -1,6 +1,6 @@
 package io.election.spring;
 
-import io.election.tasks.TransactionEnd;
+import io.election.tasks.internal.calls.TransactionEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.election.api.Election;
 import io.election.api.LeadershipAcquired;
 import io.election.contracts.lease.RandomCalls;
-import io.election.tasks.LeaderCalls;
+import io.election.tasks.internal.work.LeaderCalls;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

@@ -11,7 +11,7 @@ import io.election.client.ElectionClient;
 import io.election.engine.loop.Container;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.jdbc.JdbcElections;
-import io.election.tasks.TransactionEnd;
+import io.election.tasks.internal.calls.TransactionEnd;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;

@@ -8,7 +8,7 @@ import io.election.api.internal.keys.WrittenKeys;
 import io.election.api.lease.LeaseException;
 import io.election.api.named.Client;
 import io.election.client.partition.HolderList;
-import io.election.tasks.HoldingCall;
+import io.election.tasks.internal.calls.HoldingCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -4,7 +4,7 @@ import io.election.api.internal.KeyedNames;
 import io.election.api.internal.keys.WrittenKeys;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
-import io.election.tasks.HoldingCall;
+import io.election.tasks.internal.calls.HoldingCall;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Comparator;

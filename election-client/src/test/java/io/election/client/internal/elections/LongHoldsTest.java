@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.LockNames;
 import io.election.fixtures.LogLines;
-import io.election.tasks.HoldingCall;
+import io.election.tasks.internal.calls.HoldingCall;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -19,7 +19,7 @@ import io.election.client.lease.RecordBackend;
 import io.election.client.named.ClientSession;
 import io.election.engine.loop.Container;
 import io.election.fixtures.nodes.ScriptedLeader;
-import io.election.tasks.ApplicationThreads;
+import io.election.tasks.internal.work.ApplicationThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.election.framework.entities;
 
 import io.election.api.Registration;
-import io.election.tasks.CallNesting;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.CallNesting;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.hibernate.CacheMode;

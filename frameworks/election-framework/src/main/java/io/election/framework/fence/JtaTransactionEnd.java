@@ -1,7 +1,7 @@
 package io.election.framework.fence;
 
 import io.election.api.lease.ApplicationResources;
-import io.election.tasks.TransactionEnd;
+import io.election.tasks.internal.calls.TransactionEnd;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;

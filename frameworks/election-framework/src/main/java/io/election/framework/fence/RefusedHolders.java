@@ -4,7 +4,7 @@ import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
 import io.election.api.log.QueuedLogger;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;

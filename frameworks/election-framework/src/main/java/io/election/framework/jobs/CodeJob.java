@@ -1,11 +1,11 @@
 package io.election.framework.jobs;
 
-import io.election.tasks.GuardedCall;
-import io.election.tasks.GuardedCall.Work;
-import io.election.tasks.RunIdentity;
 import io.election.tasks.internal.Firing;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.ScheduledJob;
+import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall.Work;
+import io.election.tasks.internal.calls.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;

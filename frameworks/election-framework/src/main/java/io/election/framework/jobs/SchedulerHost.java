@@ -1,7 +1,7 @@
 package io.election.framework.jobs;
 
 import io.election.api.Election;
-import io.election.tasks.RunIdentity;
+import io.election.tasks.internal.calls.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.ZoneId;
 import java.util.Optional;

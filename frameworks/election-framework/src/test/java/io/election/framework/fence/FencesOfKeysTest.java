@@ -19,7 +19,7 @@ import io.election.client.lease.RecordBackend;
 import io.election.client.lease.internal.KeyRecords;
 import io.election.fixtures.LogLines;
 import io.election.framework.internal.FenceRows;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -25,7 +25,7 @@ import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import io.election.member.metrics.JobMetrics;
-import io.election.tasks.LeaderCalls;
+import io.election.tasks.internal.work.LeaderCalls;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.Subclass;

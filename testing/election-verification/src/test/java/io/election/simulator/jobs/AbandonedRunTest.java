@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.JobRecord.Outcome;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.schedule.JobSpec;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.election.simulator.jobs;
 
-import io.election.tasks.CallDenial;
-import io.election.tasks.GuardedCall;
-import io.election.tasks.NameLock;
+import io.election.tasks.internal.calls.CallDenial;
+import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.NameLock;
 import io.election.tasks.schedule.RunLock;
 import java.util.ArrayList;
 import java.util.List;

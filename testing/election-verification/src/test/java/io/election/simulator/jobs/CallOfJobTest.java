@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.thread.CallScope;
 import io.election.simulator.jobs.CallsOfJobs.Call;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

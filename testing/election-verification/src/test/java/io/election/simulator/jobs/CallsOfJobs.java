@@ -1,8 +1,8 @@
 package io.election.simulator.jobs;
 
 import io.election.api.NotLeaderException.Reason;
-import io.election.tasks.CallDenial;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.CallDenial;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import io.election.api.NotLeaderException;
 import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.thread.CallScope;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.RunLease;
 import java.sql.SQLException;

@@ -3,7 +3,7 @@ package io.election.simulator.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.NotLeaderException.Reason;
-import io.election.tasks.CallDenial;
+import io.election.tasks.internal.calls.CallDenial;
 import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobEvent;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.election.simulator.jobs;
 import io.election.api.thread.CallScope;
 import io.election.simulator.jobs.CallPlan.Beside;
 import io.election.simulator.jobs.CallPlan.Inside;
-import io.election.tasks.CallDenial;
-import io.election.tasks.DirectCall;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.CallDenial;
+import io.election.tasks.internal.calls.DirectCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.util.concurrent.CompletableFuture;
 
 /** The application's code in one direct call. It reports each step to the {@link CallLedger}. */

@@ -2,8 +2,8 @@ package io.election.simulator.jobs;
 
 import io.election.api.Leader;
 import io.election.engine.loop.Container;
-import io.election.tasks.NameCampaign;
-import io.election.tasks.NameLock;
+import io.election.tasks.internal.calls.NameCampaign;
+import io.election.tasks.internal.calls.NameLock;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

@@ -1,11 +1,11 @@
 package io.election.simulator.jobs;
 
-import io.election.tasks.GuardedCall;
 import io.election.tasks.internal.Firing;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.RepeatedFiring;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.internal.SingleFiring;
+import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.election.simulator.keys;
 
 import io.election.api.lease.Grant;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

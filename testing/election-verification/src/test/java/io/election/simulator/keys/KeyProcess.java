@@ -4,10 +4,10 @@ import static io.election.simulator.keys.KeyWorld.MILLISECOND;
 import static io.election.simulator.keys.KeyWorld.TTL;
 
 import io.election.api.lease.LeaseException;
-import io.election.tasks.DirectCall;
-import io.election.tasks.GuardedCall;
-import io.election.tasks.NameLock;
-import io.election.tasks.SeveralKeys;
+import io.election.tasks.internal.calls.DirectCall;
+import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.NameLock;
+import io.election.tasks.internal.calls.SeveralKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

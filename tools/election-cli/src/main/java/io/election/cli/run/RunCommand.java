@@ -16,7 +16,7 @@ import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
 import io.election.client.finder.ExpectedCluster;
 import io.election.client.internal.elections.ClientOptions;
-import io.election.tasks.SuspensionAwareClock;
+import io.election.tasks.internal.work.SuspensionAwareClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

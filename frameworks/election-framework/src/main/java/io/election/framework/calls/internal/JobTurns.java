@@ -2,11 +2,11 @@ package io.election.framework.calls.internal;
 
 import io.election.api.NotLeaderException.Reason;
 import io.election.engine.loop.Container;
-import io.election.tasks.CallDenial;
-import io.election.tasks.CallNesting;
-import io.election.tasks.DirectCall;
-import io.election.tasks.GuardedCall;
 import io.election.tasks.internal.ScheduledJob;
+import io.election.tasks.internal.calls.CallDenial;
+import io.election.tasks.internal.calls.CallNesting;
+import io.election.tasks.internal.calls.DirectCall;
+import io.election.tasks.internal.calls.GuardedCall;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

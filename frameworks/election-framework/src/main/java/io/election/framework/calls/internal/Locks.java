@@ -1,7 +1,7 @@
 package io.election.framework.calls.internal;
 
-import io.election.tasks.LockRequest;
-import io.election.tasks.SetQueue;
+import io.election.tasks.internal.calls.LockRequest;
+import io.election.tasks.internal.calls.SetQueue;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.election.member.metrics.Instruments;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
-import io.election.tasks.RunIdentity;
+import io.election.tasks.internal.calls.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.ShutdownEvent;

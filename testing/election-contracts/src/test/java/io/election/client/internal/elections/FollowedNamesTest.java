@@ -19,7 +19,7 @@ import io.election.contracts.lease.RecordsInMemory;
 import io.election.engine.loop.Container;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.LogLines;
-import io.election.tasks.ApplicationThreads;
+import io.election.tasks.internal.work.ApplicationThreads;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

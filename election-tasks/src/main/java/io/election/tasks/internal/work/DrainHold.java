@@ -1,0 +1,50 @@
+package io.election.tasks.internal.work;
+
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the drains of one election waiting until it ends (rule R2). Safe for use by any thread. */
+public class DrainHold {
+  public final String description;
+  public final @Nullable LeaderCalls awaitedBy;
+  protected final CompletableFuture<Void> end = new CompletableFuture<>();
+
+  private volatile CompletableFuture<Void> released = new CompletableFuture<>();
+
+  protected DrainHold(String description, @Nullable LeaderCalls awaitedBy) {
+    this.description = description;
+    this.awaitedBy = awaitedBy;
+  }
+
+  /** Reacts if its lease has ended first, and returns whether nothing is left to watch. */
+  protected boolean checkLease() {
+    return true;
+  }
+
+  /** Returns whether it is a job's run that still has its lease. */
+  protected boolean isWorkingRun() {
+    return false;
+  }
+
+  /** Returns whether the calling thread has entered it. */
+  protected boolean isOfThisThread() {
+    return false;
+  }
+
+  /** Completes when a drain that begins now need not wait any longer. */
+  final CompletableFuture<Void> released() {
+    return released;
+  }
+
+  /** Lets the drains that wait go on. */
+  final void release() {
+    released().complete(null);
+  }
+
+  /** Makes later drains wait again, unless this has ended. */
+  final synchronized void holdAgain() {
+    if (!end.isDone() && released.isDone()) {
+      released = new CompletableFuture<>();
+    }
+  }
+}
