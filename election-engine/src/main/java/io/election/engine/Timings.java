@@ -2,8 +2,8 @@ package io.election.engine;
 
 import static io.election.api.DurationFormat.milliseconds;
 
+import io.election.api.internal.Draining;
 import io.election.api.transport.PromiseRequest;
-import io.election.tasks.Draining;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.election.engine.driver.ElectionLoop;
-import io.election.tasks.Draining;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -114,8 +113,7 @@ class EngineArchitectureTest {
           .resideInAnyPackage(MACHINE)
           .should()
           .dependOnClassesThat(
-              resideInAnyPackage("io.election.engine.driver..", "io.election.tasks..")
-                  .and(not(type(Draining.class))));
+              resideInAnyPackage("io.election.engine.driver..", "io.election.tasks.."));
 
   private static final ArchRule ENGINE_KNOWS_THE_API_ALONE =
       classes()

@@ -1,8 +1,8 @@
 package io.election.client.participation;
 
 import io.election.api.LossReason;
+import io.election.api.internal.Draining;
 import io.election.client.internal.time.KeyedTimers;
-import io.election.tasks.Draining;
 import io.election.tasks.internal.GivesWay.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;

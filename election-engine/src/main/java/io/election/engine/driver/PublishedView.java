@@ -2,9 +2,9 @@ package io.election.engine.driver;
 
 import io.election.api.Impediment;
 import io.election.api.Role;
+import io.election.api.internal.LeadershipView;
+import io.election.api.internal.LeadershipView.Glance;
 import io.election.engine.View;
-import io.election.tasks.LeadershipView;
-import io.election.tasks.LeadershipView.Glance;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -3,6 +3,7 @@ package io.election.client;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Leader;
+import io.election.api.internal.Draining;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
@@ -11,7 +12,6 @@ import io.election.client.internal.elections.SessionKeeper;
 import io.election.contracts.ElectionContract;
 import io.election.engine.loop.Container;
 import io.election.fixtures.nodes.ScriptedLeader;
-import io.election.tasks.Draining;
 import java.util.Optional;
 
 /** An election that a cluster decides for a client keeps what a node's election promises. */

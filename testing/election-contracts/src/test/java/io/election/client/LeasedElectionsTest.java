@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.internal.Draining;
 import io.election.api.log.LogQueue;
 import io.election.api.named.Client;
 import io.election.client.internal.elections.LeasedElection;
@@ -13,7 +14,6 @@ import io.election.client.lease.RecordBackend;
 import io.election.contracts.ElectionContract;
 import io.election.contracts.lease.RecordsInMemory;
 import io.election.engine.loop.Container;
-import io.election.tasks.Draining;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

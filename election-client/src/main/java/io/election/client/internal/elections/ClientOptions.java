@@ -1,8 +1,8 @@
 package io.election.client.internal.elections;
 
+import io.election.api.internal.Draining;
 import io.election.api.named.Client;
 import io.election.engine.loop.Container;
-import io.election.tasks.Draining;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.internal.KeyedNames;
+import io.election.api.internal.LeadershipView.Glance;
 import io.election.api.internal.NameSelection;
 import io.election.api.lease.LeaseException;
 import io.election.api.named.Client;
@@ -13,7 +14,6 @@ import io.election.api.named.Numbered;
 import io.election.client.named.ClientSession;
 import io.election.client.named.ClientSession.Sent;
 import io.election.client.partition.HolderList;
-import io.election.tasks.LeadershipView.Glance;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.election.client.internal.elections;
 
 import io.election.api.Ownership;
 import io.election.api.PartitionTask;
+import io.election.api.internal.Draining;
 import io.election.api.thread.internal.BargingMonitor;
 import io.election.client.partition.PartitionPlanner;
-import io.election.tasks.Draining;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntToLongFunction;

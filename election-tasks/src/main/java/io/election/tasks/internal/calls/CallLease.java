@@ -5,7 +5,7 @@ import io.election.api.Fence;
 import io.election.api.Leadership;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.KeyedNames;
-import io.election.tasks.LeadershipView;
+import io.election.api.internal.LeadershipView;
 import io.election.tasks.internal.work.LeaderCalls;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.election.api.ElectionEvent;
 import io.election.api.Leadership;
 import io.election.api.LeadershipAcquired;
 import io.election.api.Registration;
-import io.election.tasks.LeadershipView;
+import io.election.api.internal.LeadershipView;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

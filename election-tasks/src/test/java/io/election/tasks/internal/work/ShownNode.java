@@ -1,8 +1,8 @@
 package io.election.tasks.internal.work;
 
+import io.election.api.internal.LeadershipView;
+import io.election.api.internal.LeadershipView.Glance;
 import io.election.fixtures.ManualClock;
-import io.election.tasks.LeadershipView;
-import io.election.tasks.LeadershipView.Glance;
 import java.time.Duration;
 
 /** A leadership that the test grants, renews and ends. */

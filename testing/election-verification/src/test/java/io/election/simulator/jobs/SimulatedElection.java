@@ -9,7 +9,7 @@ import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.Role;
 import io.election.api.internal.LeaderMarks;
-import io.election.tasks.LeadershipView;
+import io.election.api.internal.LeadershipView;
 import io.election.tasks.internal.calls.NameLock;
 import io.election.tasks.internal.work.LeaderCalls;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.election.tasks;
+package io.election.api.internal;
 
 import java.time.Duration;
 

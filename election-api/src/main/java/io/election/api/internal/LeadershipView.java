@@ -1,4 +1,4 @@
-package io.election.tasks;
+package io.election.api.internal;
 
 import io.election.api.Leadership;
 import java.time.Duration;
