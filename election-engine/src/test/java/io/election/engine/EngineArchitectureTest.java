@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.election.engine.driver.ElectionLoop;
+import io.election.engine.driver.MachineDriver;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -233,7 +233,7 @@ class EngineArchitectureTest {
     }
   }
 
-  record KnowsTheLoop(ElectionLoop loop) {}
+  record KnowsTheLoop(MachineDriver driver) {}
 
   static final class KnowsALibrary {
     void check(Map<String, String> values) {

@@ -145,6 +145,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             clock,
             wallClock,
             this::unavailable,
+            HeldUp::new,
             CompletableFuture::runAsync,
             new Surroundings());
     this.thread = new LoopThread("election-" + environment.name(), driver, clock, this::ended);

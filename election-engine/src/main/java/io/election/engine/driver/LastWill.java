@@ -56,12 +56,12 @@ public final class LastWill {
   }
 
   /** Takes note that the keeper may really tell the heirs. */
-  void expectNotifications() {
+  public void expectNotifications() {
     mayBeTold = true;
   }
 
   /** Whether the heirs could lead before a lease of this term is over. */
-  boolean mayEndLease(long term) {
+  public boolean mayEndLease(long term) {
     return mayBeTold && term > termWithoutHeirs.get();
   }
 

@@ -9,11 +9,11 @@ import io.election.api.MembersControl;
 import io.election.api.MembersResult;
 import io.election.engine.Effect;
 import io.election.engine.Input;
-import io.election.tasks.internal.work.HeldUp;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +24,21 @@ public final class LoopControl implements ElectionControl, MembersControl {
 
   private final Consumer<Input> inbox;
   private final long longestTtlMillis;
+  private final Supplier<CompletableFuture<HandOverResult>> futures;
   private final OpenQuestions<HandOverResult> wishes;
   private final OpenQuestions<MembersResult> changes;
 
   /**
    * @param elsewhere runs what hangs on a result, which must not hold up the election
    */
-  LoopControl(Consumer<Input> inbox, long longestTtlMillis, Executor elsewhere) {
+  LoopControl(
+      Consumer<Input> inbox,
+      long longestTtlMillis,
+      Supplier<CompletableFuture<HandOverResult>> futures,
+      Executor elsewhere) {
     this.inbox = inbox;
     this.longestTtlMillis = longestTtlMillis;
+    this.futures = futures;
     this.wishes =
         new OpenQuestions<>(
             () -> new NotHandedOver("this node has stopped or is overloaded"), elsewhere);
@@ -78,7 +84,7 @@ public final class LoopControl implements ElectionControl, MembersControl {
 
   private CompletionStage<HandOverResult> handOver(
       @Nullable Integer target, LossReason reason, boolean wantsSuccessor) {
-    CompletableFuture<HandOverResult> result = new HeldUp<>();
+    CompletableFuture<HandOverResult> result = futures.get();
     wishes.ask(
         wish -> inbox.accept(new Input.HandOverRequested(wish, target, reason, wantsSuccessor)),
         result::complete);

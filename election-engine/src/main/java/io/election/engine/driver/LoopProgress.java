@@ -1,23 +1,23 @@
 package io.election.engine.driver;
 
 /** How far the loop's thread is. Written by that thread alone, read by any. */
-final class LoopProgress {
+public final class LoopProgress {
 
   private long lastStep;
   private volatile long steps;
   private volatile boolean underWay;
   private volatile long wakeUpAtNanos = Long.MAX_VALUE;
 
-  void begin() {
+  public void begin() {
     underWay = true;
     steps = ++lastStep;
   }
 
-  void end() {
+  public void end() {
     underWay = false;
   }
 
-  void scheduleWakeUp(long nanos) {
+  public void scheduleWakeUp(long nanos) {
     wakeUpAtNanos = nanos;
   }
 
@@ -27,12 +27,12 @@ final class LoopProgress {
   }
 
   /** How many steps it has begun. */
-  long steps() {
+  public long steps() {
     return steps;
   }
 
   /** Whether it is at a step, or should be. */
-  boolean isDue(long nowNanos) {
+  public boolean isDue(long nowNanos) {
     return underWay || nowNanos > wakeUpAtNanos;
   }
 }

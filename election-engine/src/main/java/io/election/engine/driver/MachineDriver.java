@@ -1,5 +1,6 @@
 package io.election.engine.driver;
 
+import io.election.api.HandOverResult;
 import io.election.api.LeaderTask;
 import io.election.api.LossReason;
 import io.election.api.Role;
@@ -22,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drives one node's state machine, without a thread of its own: what goes first, what is shown
- * before it is acted upon, and what those get who ask a node that stops. {@link ElectionLoop} turns
+ * before it is acted upon, and what those get who ask a node that stops. {@code ElectionLoop} turns
  * it in real time and a simulation in virtual time, so what the simulation proves holds for both.
  *
  * <p>One thread at a time starts, turns and ends it. Everything else may be called by any thread
@@ -112,6 +114,7 @@ public final class MachineDriver {
    * @param clock its monotonic clock; safe for use by any thread
    * @param wallClock shown to people
    * @param unavailable the answer to a request that this node can't answer
+   * @param futures creates the result of a hand-over, for which the work may wait (rule R3)
    * @param elsewhere runs what hangs on the result of a hand-over
    * @param surroundings what it acts on
    */
@@ -121,6 +124,7 @@ public final class MachineDriver {
       LongSupplier clock,
       InstantSource wallClock,
       Supplier<? extends PeerResponse> unavailable,
+      Supplier<CompletableFuture<HandOverResult>> futures,
       Executor elsewhere,
       Surroundings surroundings) {
     this.machine = machine;
@@ -128,7 +132,7 @@ public final class MachineDriver {
     this.surroundings = surroundings;
     this.shown = new PublishedView(clock, wallClock, machine.view());
     this.requests = new OpenQuestions<>(unavailable, Runnable::run);
-    this.control = new LoopControl(this::put, elections.longestTtlMillis(), elsewhere);
+    this.control = new LoopControl(this::put, elections.longestTtlMillis(), futures, elsewhere);
     this.named = new NamedDriver(elections, clock, surroundings::wake);
     this.leaseNanos = machine.leaseNanos();
     this.lastWill = new LastWill(surroundings::keep);
@@ -163,7 +167,7 @@ public final class MachineDriver {
    * The task as it may run: one that outlives this process needs long leases, and no heirs (rules
    * A3, H5).
    */
-  LeaderTask admit(LeaderTask task) {
+  public LeaderTask admit(LeaderTask task) {
     if (task.outlivesThisProcess()) {
       put(new Input.WorkElsewhereExpected());
     }
@@ -171,7 +175,7 @@ public final class MachineDriver {
   }
 
   /** The length of a lease that was just renewed. */
-  long leaseNanos() {
+  public long leaseNanos() {
     return leaseNanos;
   }
 
@@ -181,16 +185,17 @@ public final class MachineDriver {
   }
 
   /** When the present drain ends at the latest, if there is one. For the thread that turns. */
-  @Nullable Long drainUntilNanos() {
+  public @Nullable Long drainUntilNanos() {
     return machine.drainUntilNanos();
   }
 
-  LoopProgress progress() {
+  /** How far the thread that turns it is. */
+  public LoopProgress progress() {
     return progress;
   }
 
   /** Whether it takes nothing in any more. */
-  boolean hasStopped() {
+  public boolean hasStopped() {
     return stopped;
   }
 
@@ -261,7 +266,7 @@ public final class MachineDriver {
   }
 
   /** The same without the requests of clients, which can take long. */
-  void turnElection() {
+  public void turnElection() {
     for (int waiting = inbox.size(); waiting > 0 && !stopped; waiting--) {
       take(inbox.remove());
     }
@@ -400,7 +405,7 @@ public final class MachineDriver {
    *
    * @param failure why; null if the node was told to stop
    */
-  void end(@Nullable String failure) {
+  public void end(@Nullable String failure) {
     stopped = true;
     shown.withdraw(failure);
     if (toldTerm != null) {

@@ -48,18 +48,18 @@ public final class PublishedView implements LeadershipView {
    * @param leaderSince since when its leader has been known
    * @param atNanos the instant
    */
-  record Sight(View view, Instant leaderSince, long atNanos) {
+  public record Sight(View view, Instant leaderSince, long atNanos) {
 
-    boolean leads() {
+    public boolean leads() {
       return view.hasLease();
     }
 
-    Duration leaseRemaining() {
+    public Duration leaseRemaining() {
       return leads() ? Duration.ofNanos(view.leaseUntilNanos() - atNanos) : Duration.ZERO;
     }
   }
 
-  PublishedView(LongSupplier clock, InstantSource wallClock, View first) {
+  public PublishedView(LongSupplier clock, InstantSource wallClock, View first) {
     this.clock = clock;
     this.wallClock = wallClock;
     this.published = new Snapshot(first, wallClock.instant());
@@ -101,12 +101,12 @@ public final class PublishedView implements LeadershipView {
    *
    * @param why null if it goes on
    */
-  void stalled(@Nullable String why) {
+  public void stalled(@Nullable String why) {
     stall = why == null ? null : stalledBy(why);
   }
 
   /** For the loop's thread, after each step. */
-  void draining(boolean now) {
+  public void draining(boolean now) {
     isDraining = now;
   }
 
@@ -121,7 +121,7 @@ public final class PublishedView implements LeadershipView {
         || (drainLeaseUntilNanos > clock.getAsLong() && view().term() == term);
   }
 
-  boolean isDraining() {
+  public boolean isDraining() {
     return isDraining && view().role() == Role.LEADER;
   }
 
@@ -130,7 +130,7 @@ public final class PublishedView implements LeadershipView {
   }
 
   /** Why this node takes no part at present; null if it does. */
-  @Nullable Impediment impediment() {
+  public @Nullable Impediment impediment() {
     Impediment stalled = stall;
     return stalled == null ? view().impediment() : stalled;
   }
@@ -140,7 +140,7 @@ public final class PublishedView implements LeadershipView {
     return Objects.requireNonNull(snapshot.get()).view();
   }
 
-  Sight look() {
+  public Sight look() {
     while (true) {
       Snapshot seen = Objects.requireNonNull(snapshot.get());
       // The clock last: a pause between the two readings can then only turn true into false.

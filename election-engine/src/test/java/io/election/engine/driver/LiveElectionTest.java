@@ -6,6 +6,7 @@ import io.election.api.Configuration;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.engine.Timings;
+import io.election.fixtures.ManualClock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,14 +15,12 @@ class LiveElectionTest {
   /** Another thread asks between the publication of a list and the effects of that step. */
   @Test
   void statusShowsMembersAndALeaderWhoseAddressesAreNotLearnedYet() {
-    ShownNode node = new ShownNode();
-    node.leads(1);
     LiveElection election =
         new LiveElection(
             new NodeDescription(
                 "test", 1, RunningNode.MEMBERS, Timings.DEFAULT, 1, "memory", RunningNode.NAMED),
             new Addresses(List.of(), Configuration.NONE),
-            node.shown,
+            RunningNode.shownLeader(new ManualClock()),
             null,
             task -> task,
             new WorkLeases(input -> {}, System::nanoTime),

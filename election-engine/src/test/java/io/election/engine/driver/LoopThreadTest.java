@@ -57,6 +57,7 @@ class LoopThreadTest {
             clock,
             InstantSource.system(),
             () -> new Refusal(self, Refusal.Reason.UNAVAILABLE, "stopped"),
+            CompletableFuture::new,
             Runnable::run,
             new Steps());
     loop =

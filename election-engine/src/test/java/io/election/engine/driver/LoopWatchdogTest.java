@@ -3,13 +3,15 @@ package io.election.engine.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.LogLines;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A thread that is stuck is told about by another (rule S3). */
 class LoopWatchdogTest {
 
-  private final ShownNode node = new ShownNode();
+  private final ManualClock clock = new ManualClock();
+  private final PublishedView shown = RunningNode.shownLeader(clock);
   private final LoopProgress progress = new LoopProgress();
   private final RecordingMeter meter = new RecordingMeter();
 
@@ -19,8 +21,8 @@ class LoopWatchdogTest {
           1,
           Thread::currentThread,
           progress,
-          LoopEnvironment.of(1, node.clock),
-          node.shown,
+          LoopEnvironment.of(1, clock),
+          shown,
           meter,
           Duration.ofMillis(500));
 
@@ -32,7 +34,7 @@ class LoopWatchdogTest {
     assertThat(meter.stalls).isEmpty();
     look(1);
     assertThat(meter.stalls).hasSize(1);
-    assertThat(node.shown.impediment().detail())
+    assertThat(shown.impediment().detail())
         .startsWith("the election's thread does not return from ")
         .endsWith("; this node neither votes nor leads until it does");
 
@@ -65,7 +67,7 @@ class LoopWatchdogTest {
     progress.end();
     look(1);
 
-    assertThat(node.shown.impediment()).isNull();
+    assertThat(shown.impediment()).isNull();
   }
 
   @Test
@@ -78,7 +80,7 @@ class LoopWatchdogTest {
     look(10);
 
     assertThat(meter.stalls).hasSize(2);
-    assertThat(node.shown.impediment()).isNotNull();
+    assertThat(shown.impediment()).isNotNull();
   }
 
   @Test
@@ -97,7 +99,7 @@ class LoopWatchdogTest {
     look(100);
     assertThat(meter.stalls).isEmpty();
 
-    node.clock.advance(Duration.ofMillis(101));
+    clock.advance(Duration.ofMillis(101));
     look(LoopWatchdog.LOOKS_UNTIL_ALARM);
 
     assertThat(meter.stalls).hasSize(1);

@@ -72,10 +72,11 @@ class MachineDriverTest {
             new RestoredState(PersistentState.firstStart(101, members).withPromiseCap(512), 0),
             new SplittableRandom(1),
             0),
-        new NamedElections(RunningNode.NAMED),
+        new NamedElections(ShownNode.NAMED),
         clock,
         InstantSource.system(),
         () -> UNAVAILABLE,
+        CompletableFuture::new,
         elsewhere::add,
         new Surroundings());
   }

@@ -21,7 +21,7 @@ class NamedDriverTest {
       List.of(new Operation.Reassert(new Hold("billing", 1, 5, "ticket")));
 
   private final NamedDriver driver =
-      new NamedDriver(new NamedElections(RunningNode.NAMED), () -> 0, () -> {});
+      new NamedDriver(new NamedElections(ShownNode.NAMED), () -> 0, () -> {});
 
   /** Rule N30. */
   @Test

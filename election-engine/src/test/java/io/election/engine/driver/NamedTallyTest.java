@@ -23,7 +23,7 @@ class NamedTallyTest {
   private static final Client BUILDER = new Client("builder-2", "10.0.0.5");
 
   private final ManualClock clock = new ManualClock();
-  private final NamedElections elections = new NamedElections(RunningNode.NAMED);
+  private final NamedElections elections = new NamedElections(ShownNode.NAMED);
   private final NamedDriver driver = new NamedDriver(elections, clock, () -> {});
   private final NamedTally tally = driver.tally();
 

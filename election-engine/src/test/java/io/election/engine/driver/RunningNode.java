@@ -10,6 +10,7 @@ import io.election.api.ElectionEvent;
 import io.election.api.ElectionStatus;
 import io.election.api.LeadershipAcquired;
 import io.election.api.Member;
+import io.election.api.Role;
 import io.election.api.store.PersistentState;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
@@ -17,12 +18,16 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.VoteRequest;
 import io.election.engine.RestoredState;
 import io.election.engine.Timings;
+import io.election.engine.View;
 import io.election.engine.loop.Container;
 import io.election.engine.named.NamedSettings;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.ManualClock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +87,26 @@ final class RunningNode implements AutoCloseable {
               events.add(event);
               listener.accept(this);
             });
+  }
+
+  /** What node 1 shows as the leader, for a test that needs no loop. */
+  static PublishedView shownLeader(ManualClock clock) {
+    return new PublishedView(
+        clock,
+        InstantSource.system(),
+        new View(
+            Role.LEADER,
+            1,
+            null,
+            1,
+            clock.getAsLong() + Timings.DEFAULT.leaseNanos(),
+            View.NEVER,
+            View.NEVER,
+            Map.of(),
+            Set.of(),
+            false,
+            null,
+            ScriptedTransport.MEMBERS));
   }
 
   static RunningNode notStarted() {

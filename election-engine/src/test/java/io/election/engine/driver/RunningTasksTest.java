@@ -1,6 +1,5 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.ShownNode.LEASE;
 import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +7,9 @@ import io.election.api.LeaderTask;
 import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.transport.TimeoutNowRequest;
+import io.election.engine.Timings;
 import io.election.fixtures.Awaiting;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,8 @@ class RunningTasksTest {
       running.transport.neverAnswers(2);
       running.transport.neverAnswers(3);
 
-      running.advance(LEASE.minus(LEASE.dividedBy(4)));
+      Duration lease = Duration.ofNanos(Timings.DEFAULT.leaseNanos());
+      running.advance(lease.minus(lease.dividedBy(4)));
 
       await(interrupted);
       assertThat(running.election().isLeader()).isTrue();

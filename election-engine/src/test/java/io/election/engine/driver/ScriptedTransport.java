@@ -21,10 +21,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Peers that say yes to everything at once, unless they are told to behave otherwise. */
-final class ScriptedTransport implements PeerTransport {
+public final class ScriptedTransport implements PeerTransport {
 
   /** The list that everybody knows; each member by its directory. */
-  static final Configuration MEMBERS =
+  public static final Configuration MEMBERS =
       new Configuration(
           1,
           0,
@@ -39,7 +39,7 @@ final class ScriptedTransport implements PeerTransport {
       new ConcurrentHashMap<>();
 
   /** What was sent to whom. */
-  record Sent(int peer, PeerRequest request) {}
+  public record Sent(int peer, PeerRequest request) {}
 
   @Override
   public CompletionStage<PeerResponse> send(Member peer, PeerRequest request) {
@@ -49,28 +49,28 @@ final class ScriptedTransport implements PeerTransport {
         .apply(request);
   }
 
-  void script(int peer, Function<PeerRequest, CompletionStage<PeerResponse>> behaviour) {
+  public void script(int peer, Function<PeerRequest, CompletionStage<PeerResponse>> behaviour) {
     scripts.put(peer, behaviour);
   }
 
-  void neverAnswers(int peer) {
+  public void neverAnswers(int peer) {
     script(peer, request -> new CompletableFuture<>());
   }
 
   /** Everything that was sent since the last call. */
-  BlockingQueue<Sent> sent() {
+  public BlockingQueue<Sent> sent() {
     return sent;
   }
 
-  static Sender sender(int peer) {
+  public static Sender sender(int peer) {
     return sender("test", Sender.CURRENT_PROTOCOL_VERSION, peer, 1000 + peer);
   }
 
-  static Sender sender(String cluster, int version, int peer, long nonce) {
+  public static Sender sender(String cluster, int version, int peer, long nonce) {
     return new Sender(cluster, version, peer, new Incarnation(100 + peer, 1, nonce), MEMBERS);
   }
 
-  static PeerResponse yes(int peer, PeerRequest request) {
+  public static PeerResponse yes(int peer, PeerRequest request) {
     return request instanceof VoteRequest
         ? new VoteResponse(sender(peer), request.term(), true, 0)
         : new HeartbeatResponse(

@@ -3,9 +3,11 @@ package io.election.engine.driver;
 import io.election.api.Role;
 import io.election.engine.Timings;
 import io.election.engine.View;
+import io.election.engine.named.NamedSettings;
 import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,6 +15,9 @@ import java.util.Set;
 final class ShownNode {
 
   static final Duration LEASE = Duration.ofNanos(Timings.DEFAULT.leaseNanos());
+
+  static final NamedSettings NAMED =
+      new NamedSettings(Duration.ofSeconds(15), 0.05, List.of(), NamedSettings.Limits.DEFAULT);
 
   final ManualClock clock = new ManualClock();
   final PublishedView shown = new PublishedView(clock, InstantSource.system(), follower(0));

@@ -63,6 +63,7 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
             this::readClock,
             () -> Instant.EPOCH.plusNanos(node.wallClock()),
             () -> new Refusal(self, Refusal.Reason.UNAVAILABLE, "this node is stopping"),
+            CompletableFuture::new,
             Runnable::run,
             this);
   }
