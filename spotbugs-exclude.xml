@@ -18,7 +18,7 @@
   </Match>
   <!-- One thread at a time takes a turn or sweeps, and a lock orders these threads. -->
   <Match>
-    <Class name="~io\.election\.(engine\.driver\.ElectionLoop|client\.lease\.internal\.KeySweep\$Sweep).*"/>
+    <Class name="~io\.election\.(member\.internal\.loop\.ElectionLoop|client\.lease\.internal\.KeySweep\$Sweep).*"/>
     <Bug code="AT"/>
   </Match>
   <!-- One thread writes; what others read is volatile. -->

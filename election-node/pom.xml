@@ -99,6 +99,11 @@
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
       <artifactId>election-fixtures</artifactId>
       <scope>test</scope>
     </dependency>

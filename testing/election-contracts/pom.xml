@@ -24,7 +24,7 @@
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
     </dependency>
-    <!-- The contracts of backends run the real client. So the tests of client and engine that use a contract are in this module. -->
+    <!-- The contracts of backends run the real client. So the tests of the client that use a contract are in this module. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-client</artifactId>

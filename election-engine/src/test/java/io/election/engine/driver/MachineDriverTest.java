@@ -30,6 +30,7 @@ import io.election.engine.View;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
 import io.election.fixtures.ManualClock;
+import io.election.fixtures.ScriptedTransport;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

@@ -5,6 +5,7 @@ import io.election.engine.Timings;
 import io.election.engine.View;
 import io.election.engine.named.NamedSettings;
 import io.election.fixtures.ManualClock;
+import io.election.fixtures.ScriptedTransport;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
