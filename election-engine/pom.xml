@@ -10,7 +10,7 @@
 
   <artifactId>election-engine</artifactId>
   <name>Election: engine</name>
-  <description>The election state machine, pure, and the loop that drives it.</description>
+  <description>The election state machine, and its driver, which has no thread.</description>
 
   <properties>
     <module.name>election.engine</module.name>
@@ -21,10 +21,6 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.election</groupId>
-      <artifactId>election-tasks</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -50,7 +46,7 @@
 
   <build>
     <plugins>
-      <!-- The engine compiles against the API, the tasks and nothing else: no container, no adapter. -->
+      <!-- The engine compiles against the API and nothing else: no container, no adapter. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -70,7 +66,6 @@
                   </excludes>
                   <includes>
                     <include>io.election:election-api</include>
-                    <include>io.election:election-tasks</include>
                     <include>org.jspecify:jspecify</include>
                     <!-- Until the API's jar is shaded. ModuleDependenciesTest keeps the engine from using it. -->
                     <include>com.fasterxml.jackson.core:jackson-core</include>
@@ -80,14 +75,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <!-- The engine's log is the JDK's; what tests log is in target/surefire-reports. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>io.smallrye</groupId>

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -112,8 +113,16 @@ class EngineArchitectureTest {
           .that()
           .resideInAnyPackage(MACHINE)
           .should()
-          .dependOnClassesThat(
-              resideInAnyPackage("io.election.engine.driver..", "io.election.tasks.."));
+          .dependOnClassesThat(resideInAPackage("io.election.engine.driver.."));
+
+  /** The driver may be called by any thread, but the node brings the threads and the clock. */
+  private static final ArchRule DRIVER_HAS_NO_THREAD_AND_NO_CLOCK =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.election.engine", "io.election.engine.driver")
+          .should()
+          .accessClassesThat(
+              assignableTo(Thread.class).or(type(Executors.class)).or(type(System.class)));
 
   private static final ArchRule ENGINE_KNOWS_THE_API_ALONE =
       classes()
@@ -126,7 +135,6 @@ class EngineArchitectureTest {
               "javax.crypto..",
               "org.jspecify..",
               "io.election.api..",
-              "io.election.tasks..",
               "io.election.engine..");
 
   /** S4: rules about terms stand in one place. */
@@ -160,6 +168,8 @@ class EngineArchitectureTest {
         Arguments.of("no Math.random", NO_RANDOMNESS_OF_ITS_OWN, DrawsFromMath.class),
         Arguments.of("no log", NO_LOG, Logs.class),
         Arguments.of("no loop", MACHINE_KNOWS_NO_LOOP, KnowsTheLoop.class),
+        Arguments.of("no driver thread", DRIVER_HAS_NO_THREAD_AND_NO_CLOCK, StartsAThread.class),
+        Arguments.of("no driver clock", DRIVER_HAS_NO_THREAD_AND_NO_CLOCK, ReadsNanoTime.class),
         Arguments.of("the API alone", ENGINE_KNOWS_THE_API_ALONE, KnowsALibrary.class));
   }
 
