@@ -66,7 +66,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The default store and transport, which are found as services. -->
+    <!-- The default store and transport, which are found as services. A switch of stores needs the file store's internals. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>storage-file</artifactId>

@@ -23,6 +23,11 @@
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
     </dependency>
+    <!-- The guard of saves and the pinned directory, and the record file for a switch of stores. -->
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>storage-file</artifactId>
+    </dependency>
     <!-- The factory is a bean where there is CDI, and a service everywhere. -->
     <dependency>
       <groupId>jakarta.enterprise</groupId>
@@ -36,11 +41,6 @@
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.election</groupId>
-      <artifactId>storage-file</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>

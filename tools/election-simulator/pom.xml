@@ -26,5 +26,10 @@
       <groupId>io.election</groupId>
       <artifactId>election-engine</artifactId>
     </dependency>
+    <!-- Simulated disks have the real guard of saves. -->
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>storage-file</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -1,7 +1,7 @@
 package io.election.node;
 
-import static io.election.api.store.internal.BuiltInStore.FILE;
-import static io.election.api.store.internal.BuiltInStore.H2;
+import static io.election.storage.file.internal.BuiltInStore.FILE;
+import static io.election.storage.file.internal.BuiltInStore.H2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,11 +13,11 @@ import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.Vote;
-import io.election.api.store.internal.BuiltInStore;
 import io.election.api.transport.Incarnation;
 import io.election.fixtures.LogLines;
 import io.election.member.runtime.StoreSwitch;
 import io.election.storage.file.FileElectionStoreFactory;
+import io.election.storage.file.internal.BuiltInStore;
 import io.election.storage.h2.H2ElectionStoreFactory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

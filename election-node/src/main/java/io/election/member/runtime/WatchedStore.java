@@ -3,7 +3,7 @@ package io.election.member.runtime;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
-import io.election.api.store.internal.OtherRecordException;
+import io.election.storage.file.internal.OtherRecordException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -4,7 +4,7 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
-import io.election.api.store.internal.BuiltInStore;
+import io.election.storage.file.internal.BuiltInStore;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /** Opens stores that keep the record in the file {@code election.record}. */

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.election.api.internal.DiskSync;
 import io.election.api.store.StoreException;
-import io.election.api.store.internal.PinnedDirectory;
+import io.election.storage.file.internal.PinnedDirectory;
 import io.election.storage.h2.internal.ClosingFileSystem;
 import io.election.storage.h2.internal.PinnedFileSystem;
 import java.io.IOException;

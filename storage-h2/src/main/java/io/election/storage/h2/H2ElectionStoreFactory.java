@@ -4,9 +4,9 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
-import io.election.api.store.internal.BuiltInStore;
-import io.election.api.store.internal.PinnedDirectory;
-import io.election.api.store.internal.RecordMover;
+import io.election.storage.file.internal.BuiltInStore;
+import io.election.storage.file.internal.PinnedDirectory;
+import io.election.storage.file.internal.RecordMover;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /** Opens stores that keep the record in the database {@code election.mv.db}. */

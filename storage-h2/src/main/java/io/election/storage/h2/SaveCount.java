@@ -3,8 +3,8 @@ package io.election.storage.h2;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.election.api.store.StoreException;
-import io.election.api.store.internal.BuiltInStore;
-import io.election.api.store.internal.PinnedDirectory;
+import io.election.storage.file.internal.BuiltInStore;
+import io.election.storage.file.internal.PinnedDirectory;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

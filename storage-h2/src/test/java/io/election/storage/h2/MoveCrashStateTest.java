@@ -1,6 +1,6 @@
 package io.election.storage.h2;
 
-import static io.election.api.store.internal.BuiltInStore.H2;
+import static io.election.storage.file.internal.BuiltInStore.H2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -10,8 +10,8 @@ import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
-import io.election.api.store.internal.BuiltInStore;
 import io.election.storage.file.FileElectionStoreFactory;
+import io.election.storage.file.internal.BuiltInStore;
 import io.election.storage.tck.ExampleState;
 import io.election.storage.tck.crash.InterruptedWork;
 import io.election.storage.tck.crash.LoggedFileSystem;

@@ -2,10 +2,10 @@ package io.election.simulator;
 
 import io.election.api.Configuration;
 import io.election.api.store.PersistentState;
-import io.election.api.store.internal.SaveGuard;
 import io.election.engine.Input;
 import io.election.engine.RestoredState;
 import io.election.engine.Timings;
+import io.election.storage.file.internal.SaveGuard;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.election.storage.h2.internal;
 
 import io.election.api.store.StoreException;
-import io.election.api.store.internal.PinnedDirectory;
+import io.election.storage.file.internal.PinnedDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.sql.Connection;

@@ -22,6 +22,7 @@ final class Modules {
             "election-api",
             "election-tasks",
             "election-engine",
+            "storage-file",
             "tools/election-simulator",
             "election-client")) {
       Path source =

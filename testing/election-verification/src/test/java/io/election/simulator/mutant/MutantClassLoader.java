@@ -18,7 +18,7 @@ public final class MutantClassLoader extends ClassLoader {
       List.of(
           "io.election.api.LockNames",
           "io.election.api.internal.keys.KeySets",
-          "io.election.api.store.internal.SaveGuard",
+          "io.election.storage.file.internal.SaveGuard",
           "io.election.api.work.RemoteWork",
           "io.election.tasks.",
           "io.election.engine.",

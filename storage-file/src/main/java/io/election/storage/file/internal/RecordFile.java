@@ -1,4 +1,4 @@
-package io.election.api.store.internal;
+package io.election.storage.file.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.election.api.store.internal;
+package io.election.storage.file.internal;
 
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;

@@ -1,4 +1,4 @@
-package io.election.api.store.internal;
+package io.election.storage.file.internal;
 
 import io.election.api.internal.DiskSync;
 import io.election.api.store.NodeDirectory;
