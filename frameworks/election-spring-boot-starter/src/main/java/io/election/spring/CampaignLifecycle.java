@@ -6,9 +6,12 @@ import io.election.api.Registration;
 import io.election.framework.Candidacy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
@@ -25,6 +28,7 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
   private final RuntimeHolder holder;
   private final @Nullable Election election;
   private final ApplicationEventPublisher events;
+  private final ConfigurableListableBeanFactory beans;
   private @Nullable Registration publishing;
   private volatile boolean isRunning;
 
@@ -34,10 +38,14 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
    * @param election null if the application has several of its own, and none is primary
    */
   CampaignLifecycle(
-      RuntimeHolder holder, @Nullable Election election, ApplicationEventPublisher events) {
+      RuntimeHolder holder,
+      @Nullable Election election,
+      ApplicationEventPublisher events,
+      ConfigurableListableBeanFactory beans) {
     this.holder = holder;
     this.election = election;
     this.events = events;
+    this.beans = beans;
   }
 
   @Override
@@ -50,8 +58,40 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
         Candidacy.use(election);
       }
     }
-    holder.start(events);
+    if (holder.hasNeverStarted()) {
+      ScheduledJobs jobs = beans.getBean(ScheduledJobs.class);
+      jobs.check(new ForeseenWork(beans)::injectsScheduler);
+      afterRunners(jobs::checkStore);
+    }
+    holder.start();
     isRunning = true;
+  }
+
+  /**
+   * A listener that is added so late follows those of the application, and its exception fails the
+   * start. Only a context of {@code SpringApplication} has runners and that event.
+   */
+  private void afterRunners(Runnable check) {
+    if (events instanceof ConfigurableApplicationContext own
+        && beans.containsLocalBean("springApplicationArguments")) {
+      own.addApplicationListener(
+          new ApplicationListener<ApplicationReadyEvent>() {
+            @Override
+            public void onApplicationEvent(ApplicationReadyEvent ready) {
+              // A parent also gets the events of its children.
+              if (ready.getApplicationContext().equals(own)) {
+                check.run();
+              }
+            }
+
+            @Override
+            public boolean supportsAsyncExecution() {
+              return false;
+            }
+          });
+    } else {
+      check.run();
+    }
   }
 
   private static List<ApplicationListener<?>> listenersOf(@Nullable Object context) {

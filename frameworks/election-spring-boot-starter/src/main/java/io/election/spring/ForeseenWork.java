@@ -1,5 +1,7 @@
 package io.election.spring;
 
+import static io.election.spring.SpringSchedulerHost.isSchedulingOn;
+
 import io.election.api.Election;
 import io.election.api.LeaderScheduler;
 import io.election.api.log.QueuedLogger;
@@ -40,9 +42,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -88,7 +88,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
       if (isJob(use) && fires(use) && !beans.getBean(ScheduledJobs.class).hasDeclared(use)) {
         application.foreseeJob(use.jobName(), use.election());
       }
-      if (choice != CampaignChoice.NEVER && isJob(use) && !isSchedulingOn()) {
+      if (choice != CampaignChoice.NEVER && isJob(use) && !isSchedulingOn(beans)) {
         QueuedLogger.create()
             .log(
                 Level.WARNING,
@@ -113,7 +113,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
     JobBeans jobBeans = beans.getBean(JobBeans.class);
     List<JobSpec> jobs = new ArrayList<>();
     for (GuardDeclaration use : uses) {
-      if (isJob(use) && isSchedulingOn()) {
+      if (isJob(use) && isSchedulingOn(beans)) {
         for (String qualifier : jobBeans.qualifiers(use.bean())) {
           schedules(use)
               .flatMap(this::outline)
@@ -188,24 +188,18 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   }
 
   private boolean fires(GuardDeclaration job) {
-    return isSchedulingOn()
+    return isSchedulingOn(beans)
         && schedules(job)
             .map(schedule -> resolve(schedule.cron()))
             .anyMatch(cron -> !Scheduled.CRON_DISABLED.equals(cron));
   }
 
-  /** The usual name spares the start a search through all beans. */
-  boolean isSchedulingOn() {
-    return beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)
-        || beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
-            > 0;
-  }
-
   /** Returns whether a bean may schedule jobs in code. */
   boolean injectsScheduler() {
     Predicate<String> isUse = signature -> signature.contains(LeaderScheduler.class.getName());
-    return Stream.of(beans.getBeanDefinitionNames())
-        .anyMatch(name -> isUser(name, isUse, type -> hasMember(type, isUse)));
+    return beans.containsLocalBean("electionLeaderScheduler")
+        && Stream.of(beans.getBeanDefinitionNames())
+            .anyMatch(name -> isUser(name, isUse, type -> hasMember(type, isUse)));
   }
 
   private static boolean hasMember(@Nullable Class<?> bean, Predicate<String> isUse) {

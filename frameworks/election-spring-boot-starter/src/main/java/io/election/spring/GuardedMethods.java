@@ -90,8 +90,14 @@ final class GuardedMethods {
         || AnnotatedElementUtils.isAnnotated(method, Schedules.class);
   }
 
+  /** Finds {@code @KafkaListener} and its like, whose libraries may be absent. */
+  static boolean isListener(AnnotatedElement element) {
+    return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream()
+        .anyMatch(annotation -> annotation.getType().getName().endsWith("Listener"));
+  }
+
   static boolean isJob(Method method) {
-    return isScheduled(method) && !LeaderOnlyCheck.isListener(method);
+    return isScheduled(method) && !isListener(method);
   }
 
   static StartRefusedException refusal(String method, String reason) {

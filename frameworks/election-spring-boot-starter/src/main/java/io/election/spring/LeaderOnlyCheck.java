@@ -5,7 +5,6 @@ import io.election.api.Fenced;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.internal.KeyMark;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,8 +23,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
  * Fails the start unless each {@code @LeaderOnly} method of each bean is behind the advice, and
@@ -77,13 +74,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
   private static boolean isRegistered(GuardDeclaration use) {
     return GuardedMethods.isScheduled(use.method())
         || (!AnnotatedElementUtils.hasAnnotation(use.method(), EventListener.class)
-            && (isListener(use.method()) || isListener(use.bean())));
-  }
-
-  /** Finds {@code @KafkaListener} and its like, whose libraries may be absent. */
-  static boolean isListener(AnnotatedElement element) {
-    return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream()
-        .anyMatch(annotation -> annotation.getType().getName().endsWith("Listener"));
+            && (GuardedMethods.isListener(use.method()) || GuardedMethods.isListener(use.bean())));
   }
 
   @Override

@@ -44,7 +44,7 @@ final class ListenerMethods {
   /** Returns whether the method is written to receive events or messages, of whatever origin. */
   static boolean isEndpoint(GuardDeclaration guarded, ApplicationContext context) {
     BeanMethod use = BeanMethod.of(guarded);
-    return LeaderOnlyCheck.isListener(use.method())
+    return GuardedMethods.isListener(use.method())
         || Stream.of(WITH_REGISTRY, OTHER, INTEGRATION)
             .anyMatch(kind -> annotations(use).stream().anyMatch(kind.asMatchPredicate()))
         || overrides(use, MESSAGE_HANDLER, "handleMessage")

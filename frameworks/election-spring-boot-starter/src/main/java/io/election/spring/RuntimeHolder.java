@@ -30,10 +30,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.ApplicationListener;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -107,44 +103,16 @@ final class RuntimeHolder implements AutoCloseable {
         .toList();
   }
 
-  void start(ApplicationEventPublisher context) {
-    if (starting != null) {
-      ScheduledJobs jobs = beans.getBean(ScheduledJobs.class);
-      jobs.check();
-      afterRunners(context, jobs::checkStore);
-    }
+  boolean hasNeverStarted() {
+    return starting != null;
+  }
+
+  void start() {
     starting = null;
     if (several != null) {
       several.listen(beans);
     }
     application.start();
-  }
-
-  /**
-   * A listener that is added so late follows those of the application, and its exception fails the
-   * start. Only a context of {@code SpringApplication} has runners and that event.
-   */
-  private void afterRunners(ApplicationEventPublisher context, Runnable check) {
-    if (context instanceof ConfigurableApplicationContext own
-        && beans.containsLocalBean("springApplicationArguments")) {
-      own.addApplicationListener(
-          new ApplicationListener<ApplicationReadyEvent>() {
-            @Override
-            public void onApplicationEvent(ApplicationReadyEvent ready) {
-              // A parent also gets the events of its children.
-              if (ready.getApplicationContext().equals(own)) {
-                check.run();
-              }
-            }
-
-            @Override
-            public boolean supportsAsyncExecution() {
-              return false;
-            }
-          });
-    } else {
-      check.run();
-    }
   }
 
   /** A context whose refresh fails may destroy its beans without stopping them. */

@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -87,18 +88,15 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
   }
 
   /** To be called before the application campaigns. Spring declares its jobs only after that. */
-  void check() {
-    ForeseenWork work = new ForeseenWork(beans);
-    if (work.isSchedulingOn()) {
-      application.checkJobs(
-          foreseen,
-          () -> beans.containsLocalBean("electionLeaderScheduler") && work.injectsScheduler());
+  void check(BooleanSupplier injectsScheduler) {
+    if (SpringSchedulerHost.isSchedulingOn(beans)) {
+      application.checkJobs(foreseen, injectsScheduler);
     }
   }
 
   /** To be called after the runners, which may migrate the database. */
   void checkStore() {
-    if (new ForeseenWork(beans).isSchedulingOn()) {
+    if (SpringSchedulerHost.isSchedulingOn(beans)) {
       application.checkJobStore(foreseen);
     }
   }

@@ -12,8 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.scheduling.support.CronExpression;
 
 /**
@@ -30,6 +33,13 @@ final class SpringSchedulerHost implements SchedulerHost {
   SpringSchedulerHost(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
     RunObservations.initialize();
+  }
+
+  /** The usual name spares the start a search through all beans. */
+  static boolean isSchedulingOn(ListableBeanFactory beans) {
+    return beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)
+        || beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+            > 0;
   }
 
   void use(TaskScheduler chosen, Supplier<@Nullable ObservationRegistry> registry) {
@@ -76,7 +86,7 @@ final class SpringSchedulerHost implements SchedulerHost {
 
   @Override
   public Optional<String> whyOff() {
-    return new ForeseenWork(beans).isSchedulingOn()
+    return isSchedulingOn(beans)
         ? Optional.empty()
         : Optional.of("scheduling is off; add @EnableScheduling");
   }
