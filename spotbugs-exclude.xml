@@ -231,7 +231,7 @@
   </Match>
   <!-- Spring never serializes an advisor, and CDI injects a serializable proxy of an extension. -->
   <Match>
-    <Class name="~io\.election\.(spring\.LeaderOnlyAdvisor|cdi\.GuardInterceptor)"/>
+    <Class name="~io\.election\.(spring\.internal\.guard\.LeaderOnlyAdvisor|cdi\.GuardInterceptor)"/>
     <Bug code="Se"/>
   </Match>
   <!-- Only tests use it, to read private defaults. -->
@@ -274,7 +274,7 @@
   </Match>
   <!-- The inherited equals would ignore the time zone of the application's trigger. -->
   <Match>
-    <Class name="io.election.spring.CronFirings"/>
+    <Class name="io.election.spring.internal.jobs.CronFirings"/>
     <Bug pattern="EQ_OVERRIDING_EQUALS_NOT_SYMMETRIC"/>
   </Match>
   <!-- The finally block unlocks the list of all locks that were taken. -->

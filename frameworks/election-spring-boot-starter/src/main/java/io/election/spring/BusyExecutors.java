@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.spring.internal.LibraryObjects;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -4,6 +4,8 @@ import io.election.api.Election;
 import io.election.api.LeaderChanged;
 import io.election.api.Registration;
 import io.election.framework.Candidacy;
+import io.election.spring.internal.guard.RuntimeHolder;
+import io.election.spring.internal.jobs.ScheduledJobs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -1,6 +1,6 @@
 package io.election.spring;
 
-import static io.election.spring.SpringSchedulerHost.isSchedulingOn;
+import static io.election.spring.internal.jobs.SpringSchedulerHost.isSchedulingOn;
 
 import io.election.api.Election;
 import io.election.api.LeaderScheduler;
@@ -12,6 +12,13 @@ import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.member.keys.CampaignChoice;
+import io.election.spring.internal.guard.GuardedMethods;
+import io.election.spring.internal.guard.LeaderOnlyAdvisor;
+import io.election.spring.internal.guard.RuntimeHolder;
+import io.election.spring.internal.jobs.JobBeans;
+import io.election.spring.internal.jobs.ScheduledJobs;
+import io.election.spring.internal.jobs.TaskInspection;
+import io.election.spring.internal.listeners.LeaderConsumers;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;

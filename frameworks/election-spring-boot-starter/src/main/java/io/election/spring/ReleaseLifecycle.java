@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
+import io.election.spring.internal.guard.RuntimeHolder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.spring.internal.TestContexts;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
