@@ -11,7 +11,7 @@ import io.election.api.Elections;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipAcquired;
-import io.election.framework.ElectionHealth;
+import io.election.framework.internal.elections.ElectionHealth;
 import io.election.test.FakeElection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -10,7 +10,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
 import io.election.api.admin.ElectionAdmin;
-import io.election.framework.ElectionHealth;
+import io.election.framework.internal.elections.ElectionHealth;
 import io.election.test.FakeElection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

@@ -13,7 +13,7 @@ import io.election.api.LeaderScheduler;
 import io.election.api.LeadershipAcquired;
 import io.election.api.Partitions;
 import io.election.api.admin.ElectionAdmin;
-import io.election.framework.ElectionHealth;
+import io.election.framework.internal.elections.ElectionHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

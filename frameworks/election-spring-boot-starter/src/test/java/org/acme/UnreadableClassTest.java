@@ -3,8 +3,8 @@ package org.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.log.LogQueue;
-import io.election.framework.Candidacy;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.internal.elections.Candidacy;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Method;

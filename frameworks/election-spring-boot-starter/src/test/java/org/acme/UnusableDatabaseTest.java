@@ -4,7 +4,7 @@ import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionMonitor;
-import io.election.framework.ElectionHealth;
+import io.election.framework.internal.elections.ElectionHealth;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

@@ -1,6 +1,6 @@
 package io.election.cdi;
 
-import io.election.framework.ElectionHealth;
+import io.election.framework.internal.elections.ElectionHealth;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;

@@ -20,6 +20,7 @@ import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.WeakValues;
+import io.election.framework.internal.elections.RestartableElection;
 import io.election.framework.internal.fakes.FakeLocks;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.CronTimer;

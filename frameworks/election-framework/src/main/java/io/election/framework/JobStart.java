@@ -2,6 +2,8 @@ package io.election.framework;
 
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.RefusedMethods;
+import io.election.framework.internal.modes.ClientKeys;
+import io.election.framework.internal.modes.Participant;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.JobStoreChoice;
 import io.election.member.keys.Settings;

@@ -3,6 +3,7 @@ package io.election.framework;
 import io.election.api.Election;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.framework.internal.modes.StoredMark;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.calls.NameLock;
 import io.election.tasks.schedule.JobRunner;

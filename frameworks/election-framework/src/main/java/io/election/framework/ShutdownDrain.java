@@ -4,6 +4,8 @@ import io.election.api.internal.LeaseControl;
 import io.election.api.log.LogQueue;
 import io.election.api.thread.DaemonThreads;
 import io.election.client.ClientInternals;
+import io.election.framework.internal.elections.RestartableElection;
+import io.election.framework.internal.modes.Participant;
 import io.election.tasks.internal.calls.NameLock;
 import io.election.tasks.internal.work.ApplicationWork;
 import io.election.tasks.internal.work.LeaderCalls;

@@ -11,6 +11,7 @@ import io.election.engine.loop.Container;
 import io.election.framework.calls.internal.ClientLocks;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.NameKinds;
+import io.election.framework.internal.elections.RestartableElections;
 import io.election.member.keys.KeySource;
 import io.election.tasks.internal.calls.CallNesting;
 import io.election.tasks.internal.calls.GuardedCall;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.lease.LeaseException;
+import io.election.framework.internal.modes.StoredMark;
 import io.election.member.keys.KeySource;
 import io.election.tasks.internal.MemoryJobStore;
 import io.election.tasks.schedule.JobRunner;

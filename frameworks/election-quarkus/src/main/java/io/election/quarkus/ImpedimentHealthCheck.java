@@ -3,7 +3,7 @@ package io.election.quarkus;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
-import io.election.framework.ElectionHealth;
+import io.election.framework.internal.elections.ElectionHealth;
 import io.election.member.runtime.MemberRuntime;
 import io.election.quarkus.internal.ElectionBeans;
 import io.smallrye.health.api.AsyncHealthCheck;

@@ -1,7 +1,7 @@
 package io.election.quarkus;
 
 import io.election.api.Engine;
-import io.election.framework.ClientKeys;
+import io.election.framework.internal.modes.ClientKeys;
 import io.election.member.keys.Settings;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.SmallRyeConfig;

@@ -3,7 +3,7 @@ package io.election.spring;
 import io.election.api.Election;
 import io.election.api.LeaderChanged;
 import io.election.api.Registration;
-import io.election.framework.Candidacy;
+import io.election.framework.internal.elections.Candidacy;
 import io.election.spring.internal.guard.RuntimeHolder;
 import io.election.spring.internal.jobs.ScheduledJobs;
 import java.util.List;

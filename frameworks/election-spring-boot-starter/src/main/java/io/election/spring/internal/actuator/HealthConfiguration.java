@@ -1,7 +1,7 @@
 package io.election.spring.internal.actuator;
 
 import io.election.api.ElectionMonitor;
-import io.election.framework.ElectionHealth;
+import io.election.framework.internal.elections.ElectionHealth;
 import io.election.spring.internal.guard.RuntimeHolder.ApplicationHealth;
 import io.election.spring.internal.jobs.ScheduledJobs;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.election.quarkus.deployment;
 
 import io.election.api.Fenced;
-import io.election.framework.Candidacy;
+import io.election.framework.internal.elections.Candidacy;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.processor.InjectionPointInfo;

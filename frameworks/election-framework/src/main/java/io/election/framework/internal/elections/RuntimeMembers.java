@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.MembersChange;
 import io.election.api.MembersControl;
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The {@link MembersControl} that beans hold: it asks the node of the latest start. */
-record RuntimeMembers(Supplier<Optional<MembersControl>> running) implements MembersControl {
+public record RuntimeMembers(Supplier<Optional<MembersControl>> running) implements MembersControl {
 
   @Override
   public CompletionStage<MembersResult> change(MembersChange change) {

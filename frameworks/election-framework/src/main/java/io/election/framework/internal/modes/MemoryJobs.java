@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.api.internal.LeaderMarks;
 import io.election.api.log.QueuedLogger;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the records of {@code @Exclusive} jobs for one start of a test or of dev mode that has no
  * job store. It opens nothing before the first such job. Safe for use by any thread.
  */
-final class MemoryJobs implements LeaderMarks {
+public final class MemoryJobs implements LeaderMarks {
 
   private final Settings settings;
 
@@ -24,11 +24,11 @@ final class MemoryJobs implements LeaderMarks {
   private @Nullable JobDriver driver;
   private boolean isStopping;
 
-  MemoryJobs(Settings settings) {
+  public MemoryJobs(Settings settings) {
     this.settings = settings;
   }
 
-  synchronized JobDriver driver() {
+  public synchronized JobDriver driver() {
     if (driver == null) {
       driver =
           new JobDriver(
@@ -48,12 +48,12 @@ final class MemoryJobs implements LeaderMarks {
   }
 
   /** Returns the driver, if a job has needed it. */
-  synchronized Optional<JobDriver> existing() {
+  public synchronized Optional<JobDriver> existing() {
     return Optional.ofNullable(driver);
   }
 
   /** Returns a participant whose stop also ends these jobs. */
-  Participant addTo(Participant engine) {
+  public Participant addTo(Participant engine) {
     Runnable stop =
         () -> {
           beginStop();

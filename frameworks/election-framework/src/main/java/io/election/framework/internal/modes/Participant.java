@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * @param jobs is empty without a job store
  * @param members is empty unless this replica is a member
  */
-record Participant(
+public record Participant(
     Supplier<Entered> watch,
     Supplier<Elections> elections,
     LeaderAdmin leaders,
@@ -36,7 +36,7 @@ record Participant(
     Optional<MembersControl> members) {
 
   /** The default election and its monitor. */
-  record Entered(Election election, ElectionMonitor monitor) {}
+  public record Entered(Election election, ElectionMonitor monitor) {}
 
   static Participant of(ElectionNode node, String name) {
     return new Participant(

@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
@@ -30,7 +30,7 @@ public final class Candidacy {
               .collect(Collectors.joining("|")));
 
   /** Runs after the first use. */
-  volatile Runnable onUse = () -> {};
+  public volatile Runnable onUse = () -> {};
 
   private volatile boolean isUsed;
 
@@ -96,7 +96,7 @@ public final class Candidacy {
         : monitor;
   }
 
-  void begin() {
+  public void begin() {
     if (!isUsed) {
       synchronized (this) {
         entry.run();
@@ -109,7 +109,7 @@ public final class Candidacy {
   /**
    * Sets how the present start enters the election. The action must not block, and may be repeated.
    */
-  synchronized void enterBy(Runnable action) {
+  public synchronized void enterBy(Runnable action) {
     entry = action;
     if (isUsed) {
       action.run();

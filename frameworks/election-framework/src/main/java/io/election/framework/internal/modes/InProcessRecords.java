@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.api.lease.JobStore;
 import io.election.client.lease.LeaseRecord;

@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.Elections;
@@ -41,21 +41,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The named elections that beans hold. Each start enters all of them again. */
-class RestartableElections implements Elections, ReenterableElections {
+public class RestartableElections implements Elections, ReenterableElections {
 
   /** The driver of the latest start. */
-  volatile Optional<JobDriver> jobs = Optional.empty();
+  public volatile Optional<JobDriver> jobs = Optional.empty();
 
   /** Whether names are only watched, and no group is joined. */
-  volatile boolean staysOut;
+  public volatile boolean staysOut;
 
   /** Says whether a job of a name has yet to join its lock. */
-  volatile Predicate<String> expectsJob = name -> false;
+  public volatile Predicate<String> expectsJob = name -> false;
 
   /** Runs after a name or a group was entered or left. */
-  volatile Runnable onChange = () -> {};
+  public volatile Runnable onChange = () -> {};
 
-  final NameKinds kinds;
+  public final NameKinds kinds;
 
   private final ClientLocks entrance;
   private final Container container;
@@ -78,7 +78,7 @@ class RestartableElections implements Elections, ReenterableElections {
   private volatile boolean hasRunExclusively;
   private boolean hasStopped;
 
-  RestartableElections(ClientLocks entrance, Container container) {
+  public RestartableElections(ClientLocks entrance, Container container) {
     this.entrance = entrance;
     this.kinds = entrance.kinds();
     this.container = container;
@@ -89,7 +89,7 @@ class RestartableElections implements Elections, ReenterableElections {
    *
    * @param started is asked only if there is a name, since a member opens its client on demand
    */
-  synchronized void attachLocks(Supplier<Elections> started) {
+  public synchronized void attachLocks(Supplier<Elections> started) {
     AtomicReference<@Nullable LeaseControl> known = new AtomicReference<>();
     Supplier<LeaseControl> client =
         () ->
@@ -113,7 +113,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   /** Enters all elections. It follows {@link #attachLocks}, with the same supplier. */
-  synchronized void attach(Supplier<Elections> started) {
+  public synchronized void attach(Supplier<Elections> started) {
     real = started;
     hasStopped = false;
     Map.copyOf(entered)
@@ -146,7 +146,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   /** Returns whether the application has declared a lock, or has run an exclusive task. */
-  boolean usesLocks() {
+  public boolean usesLocks() {
     return kinds.hasLocks() || hasRunExclusively;
   }
 
@@ -156,7 +156,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   /** Enters no further election before the next start, and returns the entered and watched ones. */
-  synchronized List<RestartableElection> detach() {
+  public synchronized List<RestartableElection> detach() {
     real = null;
     hasStopped = true;
     return Stream.concat(entered.values().stream(), watched.values().stream()).toList();
@@ -194,7 +194,7 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   /** Enters a followed name again if it was left. */
-  synchronized void rejoin(String name) {
+  public synchronized void rejoin(String name) {
     if (followers.containsKey(name)) {
       declare(name);
     }
@@ -239,7 +239,7 @@ class RestartableElections implements Elections, ReenterableElections {
     return election;
   }
 
-  synchronized List<RestartableElection> entered() {
+  public synchronized List<RestartableElection> entered() {
     return List.copyOf(entered.values());
   }
 
@@ -249,15 +249,15 @@ class RestartableElections implements Elections, ReenterableElections {
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  synchronized List<String> names() {
+  public synchronized List<String> names() {
     return entered.keySet().stream().sorted().toList();
   }
 
-  synchronized List<Partitions> groups() {
+  public synchronized List<Partitions> groups() {
     return List.copyOf(groups.values());
   }
 
-  synchronized Optional<Election> ifEntered(String name) {
+  public synchronized Optional<Election> ifEntered(String name) {
     return Optional.ofNullable(entered.get(name));
   }
 

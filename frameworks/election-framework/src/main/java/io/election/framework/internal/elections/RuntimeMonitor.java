@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The monitor that beans hold: it asks that of the latest start. */
-record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse, UsedElections used)
+public record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse, UsedElections used)
     implements ElectionMonitor {
 
   @Override

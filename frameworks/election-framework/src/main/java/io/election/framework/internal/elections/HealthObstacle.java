@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Applies {@code election.resign-when-unhealthy} to the names of one start (rule K16). A member's
  * node applies it to the default election itself, after the same numbers of looks.
  */
-final class HealthObstacle {
+public final class HealthObstacle {
 
   private static final String KEY = "election.resign-when-unhealthy";
   private static final Obstacle UNHEALTHY =
@@ -33,13 +33,13 @@ final class HealthObstacle {
   private volatile boolean givesWay;
   private int looksForAChange;
 
-  HealthObstacle(BooleanSupplier healthy, Supplier<Set<GivesWay>> elections) {
+  public HealthObstacle(BooleanSupplier healthy, Supplier<Set<GivesWay>> elections) {
     this.healthy = healthy;
     this.elections = elections;
   }
 
   /** Returns the check if the key asks for it. Only a member's node refuses an unusable key. */
-  static Optional<BooleanSupplier> check(
+  public static Optional<BooleanSupplier> check(
       Settings settings, @Nullable BooleanSupplier healthy, boolean isMember) {
     String problem = KEY + " has no effect: it needs the health checks of Actuator or Quarkus";
     try {
@@ -58,12 +58,12 @@ final class HealthObstacle {
   }
 
   /** Returns why this replica takes no lock at present. For any thread. */
-  Optional<String> cause() {
+  public Optional<String> cause() {
     return givesWay ? Optional.of(UNHEALTHY.cause()) : Optional.empty();
   }
 
   /** Asks the check, which may block. For one thread. */
-  void look() {
+  public void look() {
     Set<GivesWay> entered = elections.get();
     boolean isHealthy = entered.isEmpty() || healthy.getAsBoolean();
     looksForAChange = isHealthy == givesWay ? looksForAChange + 1 : 0;

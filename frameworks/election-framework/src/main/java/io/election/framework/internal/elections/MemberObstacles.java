@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.Registration;
 import io.election.framework.admin.LeaderAdmin;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Lets a member give way in the default election. A node knows which peers can take over, so it
  * pauses as it does for a failing health check, and needs no offers.
  */
-final class MemberObstacles implements GivesWay, AutoCloseable {
+public final class MemberObstacles implements GivesWay, AutoCloseable {
 
   private final LeaderAdmin.OwnNode node;
   private final List<Obstacle> obstacles = new CopyOnWriteArrayList<>();
@@ -21,7 +21,7 @@ final class MemberObstacles implements GivesWay, AutoCloseable {
   private @Nullable HealthWatch watch;
   private boolean isClosed;
 
-  MemberObstacles(LeaderAdmin.OwnNode node) {
+  public MemberObstacles(LeaderAdmin.OwnNode node) {
     this.node = node;
   }
 

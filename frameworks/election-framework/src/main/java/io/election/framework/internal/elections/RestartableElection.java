@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
@@ -36,13 +36,14 @@ import org.jspecify.annotations.Nullable;
  * stops and starts again. So it remembers their tasks and listeners, and hands them to the real
  * election of each start.
  */
-final class RestartableElection implements Election, NameLock.Lockable, GivesWay, QuietElection {
+public final class RestartableElection
+    implements Election, NameLock.Lockable, GivesWay, QuietElection {
 
   /** Only that of the default election has an effect. */
-  final Candidacy candidacy = new Candidacy();
+  public final Candidacy candidacy = new Candidacy();
 
   /** Gives way for a real election that cannot do so itself: that of a member's node. */
-  volatile GivesWay node = obstacle -> () -> {};
+  public volatile GivesWay node = obstacle -> () -> {};
 
   /** The reasons why the application's work in this election has stopped. */
   final List<Obstacle> obstacles = new CopyOnWriteArrayList<>();
@@ -64,16 +65,16 @@ final class RestartableElection implements Election, NameLock.Lockable, GivesWay
 
   private volatile boolean isAsked;
 
-  RestartableElection(Container container) {
+  public RestartableElection(Container container) {
     this(container, () -> false);
   }
 
-  RestartableElection(Container container, BooleanSupplier isExclusive) {
+  public RestartableElection(Container container, BooleanSupplier isExclusive) {
     this.container = container;
     this.isExclusive = isExclusive;
   }
 
-  void attach(Election started) {
+  public void attach(Election started) {
     synchronized (this) {
       real = started;
       registered.replaceAll((register, earlier) -> register.apply(started));
@@ -91,14 +92,14 @@ final class RestartableElection implements Election, NameLock.Lockable, GivesWay
   }
 
   /** Lets waits outlast the next stop. */
-  void expectRestart() {
+  public void expectRestart() {
     if (nextStart.isDone()) {
       nextStart = new CompletableFuture<>();
     }
   }
 
   /** Ends the waits for a start. */
-  void stopWaiting() {
+  public void stopWaiting() {
     nextStart.cancel(false);
   }
 
@@ -265,12 +266,12 @@ final class RestartableElection implements Election, NameLock.Lockable, GivesWay
   }
 
   /** Returns whether it stands for a fake whose name is a free lock at present. */
-  boolean isSteeredLock() {
+  public boolean isSteeredLock() {
     return real instanceof SteeredLock steered && steered.lock().get().isPresent();
   }
 
   /** Returns the real election if a client holds its leases. */
-  Optional<GivesWay> leased() {
+  public Optional<GivesWay> leased() {
     return real instanceof GivesWay leased ? Optional.of(leased) : Optional.empty();
   }
 

@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.api.Election;
 import io.election.api.Leader;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Marks the leaders of one election in the job store (rule J14). Each leader writes its token into
  * one extra record before its first claim, so a leader with a higher token does not use this store.
  */
-final class StoredMark {
+public final class StoredMark {
 
   private final String id;
   private final JobStore store;
@@ -42,7 +42,7 @@ final class StoredMark {
   private volatile long unmarkedToken = -1;
   private volatile @Nullable Long unmarkedUntilNanos;
 
-  StoredMark(String id, JobStore store, JobRunner runner, LongSupplier clock) {
+  public StoredMark(String id, JobStore store, JobRunner runner, LongSupplier clock) {
     this.id = id;
     this.store = store;
     this.runner = runner;
@@ -50,7 +50,7 @@ final class StoredMark {
   }
 
   /** Notes the present leader. It never blocks, and any thread may call it. */
-  synchronized void observe(Election election) {
+  public synchronized void observe(Election election) {
     Optional<Long> own = election.leadership().map(Leadership::term);
     NameLock onDemand = NameLock.onDemand(election);
     boolean follows = onDemand == null || onDemand.runs().needsName();
@@ -75,7 +75,7 @@ final class StoredMark {
   /**
    * See {@link io.election.api.internal.LeaderMarks}. It sends nothing while a marked leader stays.
    */
-  Optional<Duration> sinceUnmarkedLeader(Election election) throws LeaseException {
+  public Optional<Duration> sinceUnmarkedLeader(Election election) throws LeaseException {
     Seen present;
     Ended before;
     synchronized (this) {

@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.Elections;
@@ -9,16 +9,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The named elections on a backend, which also tell an application about their server. */
-final class RestartableBackendElections extends RestartableElections implements BackendElections {
+public final class RestartableBackendElections extends RestartableElections
+    implements BackendElections {
 
   private volatile Optional<BackendElections> server = Optional.empty();
 
-  RestartableBackendElections(ClientLocks entrance, Container container) {
+  public RestartableBackendElections(ClientLocks entrance, Container container) {
     super(entrance, container);
   }
 
   @Override
-  synchronized void attach(Supplier<Elections> started) {
+  public synchronized void attach(Supplier<Elections> started) {
     server = Optional.of((BackendElections) started.get());
     super.attach(started);
   }

@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
@@ -6,7 +6,7 @@ import io.election.member.keys.StartRefusedException;
 import java.util.Optional;
 
 /** The ways in which an application takes part in elections. */
-enum Mode {
+public enum Mode {
   /** The engine that {@code election.engine} names decides. */
   BACKEND,
   /** No key chooses a mode, and the application's database decides. */
@@ -22,7 +22,7 @@ enum Mode {
    *
    * @throws StartRefusedException if the keys contradict each other, or nothing can decide
    */
-  static Mode choose(KeySource keys, Settings settings, boolean hasDataSource) {
+  public static Mode choose(KeySource keys, Settings settings, boolean hasDataSource) {
     boolean hasUrls = settings.text("election.client.urls").isPresent();
     Optional<String> engine = settings.otherEngine();
     if (engine.isPresent()) {
@@ -52,7 +52,7 @@ enum Mode {
   }
 
   /** Returns whether the keys choose a cluster, although a test may not follow them. */
-  static boolean namesRaft(KeySource keys, Settings settings) {
+  public static boolean namesRaft(KeySource keys, Settings settings) {
     try {
       Mode mode = choose(keys, settings, true);
       return mode == CLIENT || mode == MEMBER;

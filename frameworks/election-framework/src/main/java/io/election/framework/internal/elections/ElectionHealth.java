@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;

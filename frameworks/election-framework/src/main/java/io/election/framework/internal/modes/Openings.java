@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.api.Election;
 import io.election.client.ElectionClient;
@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name of the default election, unless the replicas are members
  */
-record Openings(String name, Settings settings, Container container, Backends backends) {
+public record Openings(String name, Settings settings, Container container, Backends backends) {
 
-  Supplier<Participant> inProcess(ClientKeys client) {
+  public Supplier<Participant> inProcess(ClientKeys client) {
     InProcessRecords records = new InProcessRecords();
     return () ->
         Participant.of(
@@ -41,7 +41,7 @@ record Openings(String name, Settings settings, Container container, Backends ba
   }
 
   /** The backend is looked up at the start, since it may be a bean that needs other beans. */
-  Supplier<Participant> onBackend(ClientKeys client, String engine, IntSupplier shownId) {
+  public Supplier<Participant> onBackend(ClientKeys client, String engine, IntSupplier shownId) {
     return () ->
         Participant.of(
             client.open(backends.named(engine)::open, container, !needsDatabaseJobs(engine)),
@@ -51,12 +51,12 @@ record Openings(String name, Settings settings, Container container, Backends ba
   }
 
   /** Returns whether the database keeps the job records although another engine elects. */
-  boolean needsDatabaseJobs(String engine) {
+  public boolean needsDatabaseJobs(String engine) {
     return JobStoreChoice.of(settings) == JobStoreChoice.JDBC && !engine.equals("jdbc");
   }
 
   /** The store opens first, so that a replica whose start it refuses never leads. */
-  Supplier<Participant> withDatabaseJobs(
+  public Supplier<Participant> withDatabaseJobs(
       Supplier<Participant> opening, Function<String, Map<String, Election>> elections) {
     JobRunner runner = new ClientKeys(settings).jobRunner();
     return () -> {
@@ -65,7 +65,7 @@ record Openings(String name, Settings settings, Container container, Backends ba
     };
   }
 
-  Supplier<Participant> onSharedDatabase(ClientKeys client, boolean mayBeInMemory) {
+  public Supplier<Participant> onSharedDatabase(ClientKeys client, boolean mayBeInMemory) {
     Supplier<Participant> jdbc = onBackend(client, "jdbc", () -> 0);
     return () -> {
       if (mayBeInMemory) {
@@ -78,14 +78,14 @@ record Openings(String name, Settings settings, Container container, Backends ba
     };
   }
 
-  Supplier<Participant> asClient(ClientKeys client) {
+  public Supplier<Participant> asClient(ClientKeys client) {
     client.checkForClient();
     ElectionClient.Builder cluster = client.cluster().orElseThrow();
     NodeAccess access = client.access(true);
     return () -> Participant.of(client.open(cluster, access, container), name);
   }
 
-  Supplier<Participant> asMember(
+  public Supplier<Participant> asMember(
       KeySource keys,
       Supplier<Instruments.Factory> metrics,
       @Nullable BooleanSupplier healthCheck) {
@@ -103,7 +103,7 @@ record Openings(String name, Settings settings, Container container, Backends ba
   }
 
   /** The keys of the client are read when it opens, since {@code node.jar} has none. */
-  Supplier<Participant> asHostedMember(NodeHost host) {
+  public Supplier<Participant> asHostedMember(NodeHost host) {
     Function<ElectionClient.Builder, ElectionClient> opener =
         builder ->
             MemberElections.opener(settings, container, Instruments.Factory.NONE).apply(builder);

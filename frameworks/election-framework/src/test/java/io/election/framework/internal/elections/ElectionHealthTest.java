@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.api.log.QueuedLogger;
 import io.election.member.keys.Settings;
@@ -7,11 +7,11 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 
 /** Reports the keys that Spring and Jakarta EE accept and do not read. */
-final class QuarkusOnlyKeys {
+public final class QuarkusOnlyKeys {
 
   private QuarkusOnlyKeys() {}
 
-  static void warn(Settings settings) {
+  public static void warn(Settings settings) {
     for (String key :
         List.of("election.control", "election.control-interface", "election.dashboard")) {
       warn(

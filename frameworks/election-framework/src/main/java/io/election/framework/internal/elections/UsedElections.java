@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.elections;
 
 import io.election.api.Election;
 import io.election.tasks.internal.GivesWay.Obstacle;
@@ -25,7 +25,8 @@ public final class UsedElections {
   private volatile Map<String, Election> names = Map.of();
   private volatile boolean hasDefault = true;
 
-  UsedElections(String defaultName, RestartableElection unnamed, RestartableElections named) {
+  public UsedElections(
+      String defaultName, RestartableElection unnamed, RestartableElections named) {
     this.defaultName = defaultName;
     this.unnamed = unnamed;
     this.named = named;
@@ -35,7 +36,7 @@ public final class UsedElections {
    * A replica without any work or lock counts as using the default election: its workers may be
    * missing.
    */
-  boolean hasDefault() {
+  public boolean hasDefault() {
     return hasDefault;
   }
 
@@ -49,7 +50,7 @@ public final class UsedElections {
   }
 
   /** Returns one line for each piece of work that has stopped on this replica. */
-  List<String> stoppedWork() {
+  public List<String> stoppedWork() {
     return Stream.concat(Stream.of(unnamed), named.entered().stream())
         .flatMap(election -> election.obstacles.stream())
         .map(Obstacle::cause)
@@ -72,7 +73,7 @@ public final class UsedElections {
     }
   }
 
-  void refresh() {
+  public void refresh() {
     synchronized (named) {
       Map<String, Election> first = named.first(MOST_SHOWN);
       boolean isUsed =

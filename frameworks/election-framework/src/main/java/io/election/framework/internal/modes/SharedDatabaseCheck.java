@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.framework.internal.DatabaseUrl;
 import io.election.member.keys.StartRefusedException;

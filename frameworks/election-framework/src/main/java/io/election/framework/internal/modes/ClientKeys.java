@@ -1,4 +1,4 @@
-package io.election.framework;
+package io.election.framework.internal.modes;
 
 import io.election.api.Member;
 import io.election.api.lease.LeaseBackend;
@@ -141,7 +141,7 @@ public final class ClientKeys {
     return refusing("", builder::open);
   }
 
-  JobRunner jobRunner() {
+  public JobRunner jobRunner() {
     return new JobRunner(
         name.orElseGet(ClientOptions::nameOfProcess),
         ttl,
