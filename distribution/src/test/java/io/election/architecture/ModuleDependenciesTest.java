@@ -110,6 +110,14 @@ class ModuleDependenciesTest {
           .whereLayer("command line")
           .mayOnlyAccessLayers("api", "tasks", "client", "engine", "simulator");
 
+  /** Only the framework's root joins the elections that beans hold with a mode. */
+  @ArchTest
+  static final ArchRule ELECTIONS_AND_MODES_KNOW_NOTHING_OF_EACH_OTHER =
+      slices()
+          .matching("io.election.framework.internal.([elections|modes])")
+          .should()
+          .notDependOnEachOther();
+
   @ArchTest
   static final ArchRule A_MEMBER_NEEDS_NO_LIBRARY =
       classes()
