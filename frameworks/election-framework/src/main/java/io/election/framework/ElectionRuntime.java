@@ -112,17 +112,18 @@ public final class ElectionRuntime {
 
   private ElectionRuntime(
       Builder builder, Openings openings, Mode mode, Supplier<Participant> opening) {
+    this.settings = openings.settings();
     String engine =
         mode == Mode.DATABASE || builder.isInProcess
             ? "jdbc"
-            : openings.settings().otherEngine().orElse("raft");
+            : settings.otherEngine().orElse("raft");
     this.opening =
         openings.needsDatabaseJobs(engine)
             ? openings.withDatabaseJobs(opening, name -> electionsByMark(name, mode))
             : opening;
-    this.keepsHistory = openings.settings().flag("election.schedule.history");
-    this.drainTimeout = openings.settings().drainTimeout();
-    this.cancelledCallTime = openings.settings().cancelledCallTime();
+    this.keepsHistory = settings.flag("election.schedule.history");
+    this.drainTimeout = settings.drainTimeout();
+    this.cancelledCallTime = settings.cancelledCallTime();
     this.locks = builder.locks;
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
@@ -135,7 +136,7 @@ public final class ElectionRuntime {
         mode == Mode.BACKEND && builder.host != null
             ? new RestartableBackendElections(locks, builder.container)
             : new RestartableElections(locks, builder.container);
-    CampaignChoice written = CampaignChoice.of(openings.settings());
+    CampaignChoice written = CampaignChoice.of(settings);
     // A test has no other replica, and often calls its jobs with scheduling off.
     this.campaign =
         builder.isInProcess && written != CampaignChoice.NEVER ? CampaignChoice.ALWAYS : written;
@@ -143,8 +144,7 @@ public final class ElectionRuntime {
     this.healthCheck =
         builder.isInProcess
             ? Optional.empty()
-            : HealthObstacle.check(openings.settings(), builder.healthCheck, isMember);
-    this.settings = openings.settings();
+            : HealthObstacle.check(settings, builder.healthCheck, isMember);
     this.isTestOrDevMode = builder.isTestOrDevMode || builder.isInProcess;
     JobStoreChoice store = JobStoreChoice.of(settings);
     this.isWithoutJobStore =

@@ -8,10 +8,8 @@ import io.election.spring.internal.guard.RuntimeHolder;
 import io.election.spring.internal.jobs.ScheduledJobs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
@@ -29,8 +27,7 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
 
   private final RuntimeHolder holder;
   private final @Nullable Election election;
-  private final ApplicationEventPublisher events;
-  private final ConfigurableListableBeanFactory beans;
+  private final ConfigurableApplicationContext context;
   private @Nullable Registration publishing;
   private volatile boolean isRunning;
 
@@ -40,29 +37,25 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
    * @param election null if the application has several of its own, and none is primary
    */
   CampaignLifecycle(
-      RuntimeHolder holder,
-      @Nullable Election election,
-      ApplicationEventPublisher events,
-      ConfigurableListableBeanFactory beans) {
+      RuntimeHolder holder, @Nullable Election election, ConfigurableApplicationContext context) {
     this.holder = holder;
     this.election = election;
-    this.events = events;
-    this.beans = beans;
+    this.context = context;
   }
 
   @Override
   public void start() {
     if (publishing == null && election != null) {
       // Not earlier: Spring registers the @EventListener methods after it has made all beans.
-      List<ApplicationListener<?>> listeners = listenersOf(events);
-      publishing = Candidacy.relay(election, events::publishEvent, followsLeader(events));
+      List<ApplicationListener<?>> listeners = listenersOf(context);
+      publishing = Candidacy.relay(election, context::publishEvent, followsLeader(context));
       if (Candidacy.isIdle(election) && listeners.stream().anyMatch(ForeseenWork::readsEvents)) {
         Candidacy.use(election);
       }
     }
     if (holder.hasNeverStarted()) {
-      ScheduledJobs jobs = beans.getBean(ScheduledJobs.class);
-      jobs.check(new ForeseenWork(beans)::injectsScheduler);
+      ScheduledJobs jobs = context.getBean(ScheduledJobs.class);
+      jobs.check(new ForeseenWork(context.getBeanFactory())::injectsScheduler);
       afterRunners(jobs::checkStore);
     }
     holder.start();
@@ -74,14 +67,13 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
    * start. Only a context of {@code SpringApplication} has runners and that event.
    */
   private void afterRunners(Runnable check) {
-    if (events instanceof ConfigurableApplicationContext own
-        && beans.containsLocalBean("springApplicationArguments")) {
-      own.addApplicationListener(
+    if (context.containsLocalBean("springApplicationArguments")) {
+      context.addApplicationListener(
           new ApplicationListener<ApplicationReadyEvent>() {
             @Override
             public void onApplicationEvent(ApplicationReadyEvent ready) {
               // A parent also gets the events of its children.
-              if (ready.getApplicationContext().equals(own)) {
+              if (ready.getApplicationContext().equals(context)) {
                 check.run();
               }
             }

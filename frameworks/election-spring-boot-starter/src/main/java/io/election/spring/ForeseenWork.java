@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import static io.election.spring.internal.guard.GuardedMethods.isJob;
 import static io.election.spring.internal.jobs.SpringSchedulerHost.isSchedulingOn;
 
 import io.election.api.Election;
@@ -77,7 +78,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
     for (GuardDeclaration use : all) {
       // A fenced method without a schedule usually serves a job or a listener, which may be absent.
       if (choice == CampaignChoice.ALWAYS
-          || (isJob(use)
+          || (isJob(use.method())
               ? present.contains(use) && fires(use)
               : !consumers.postponeCampaign(use) && !use.isFenced())) {
         Candidacy.use(advisor.election(use));
@@ -86,16 +87,19 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
     Election election = beans.getBeanProvider(Election.class).getIfUnique();
     if (election != null
         && Candidacy.isIdle(election)
-        && (Stream.of(beans.getBeanDefinitionNames()).anyMatch(this::isUser)
+        && (Stream.of(beans.getBeanDefinitionNames())
+                .anyMatch(name -> isUser(name, Candidacy::isUsedBy, ForeseenWork::usesElection))
             || quartzJobs().anyMatch(ForeseenWork::usesElection))) {
       Candidacy.use(election);
     }
     for (GuardDeclaration use : present) {
       // Spring declares its jobs only after the web server and the listeners have started.
-      if (isJob(use) && fires(use) && !beans.getBean(ScheduledJobs.class).hasDeclared(use)) {
+      if (isJob(use.method())
+          && fires(use)
+          && !beans.getBean(ScheduledJobs.class).hasDeclared(use)) {
         application.foreseeJob(use.jobName(), use.election());
       }
-      if (choice != CampaignChoice.NEVER && isJob(use) && !isSchedulingOn(beans)) {
+      if (choice != CampaignChoice.NEVER && isJob(use.method()) && !isSchedulingOn(beans)) {
         QueuedLogger.create()
             .log(
                 Level.WARNING,
@@ -120,7 +124,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
     JobBeans jobBeans = beans.getBean(JobBeans.class);
     List<JobSpec> jobs = new ArrayList<>();
     for (GuardDeclaration use : uses) {
-      if (isJob(use) && isSchedulingOn(beans)) {
+      if (isJob(use.method()) && isSchedulingOn(beans)) {
         for (String qualifier : jobBeans.qualifiers(use.bean())) {
           schedules(use)
               .flatMap(this::outline)
@@ -190,10 +194,6 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
         .flatMap(job -> Stream.ofNullable((Class<?>) ReflectionUtils.invokeMethod(jobClass, job)));
   }
 
-  private static boolean isJob(GuardDeclaration use) {
-    return GuardedMethods.isJob(use.method());
-  }
-
   private boolean fires(GuardDeclaration job) {
     return isSchedulingOn(beans)
         && schedules(job)
@@ -223,10 +223,6 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
             .map(Executable::toGenericString)
             .anyMatch(isUse)
         || hasMember(type.getSuperclass(), isUse);
-  }
-
-  private boolean isUser(String name) {
-    return isUser(name, Candidacy::isUsedBy, ForeseenWork::usesElection);
   }
 
   /**

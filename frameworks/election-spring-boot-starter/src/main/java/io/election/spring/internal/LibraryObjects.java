@@ -8,12 +8,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Reads the objects of optional libraries by reflection. */
 public final class LibraryObjects {
 
   private LibraryObjects() {}
+
+  public static boolean isPresent(String className) {
+    return ClassUtils.isPresent(className, LibraryObjects.class.getClassLoader());
+  }
 
   /** Returns whether the simple name of the object's class or of a supertype matches a pattern. */
   public static boolean isA(@Nullable Object object, String simpleName) {

@@ -72,13 +72,7 @@ final class DatabaseJobs implements LeaderMarks {
             close();
           }
         };
-    return new Participant(
-        engine.watch(),
-        engine.elections(),
-        engine.leaders(),
-        stop,
-        Optional.of(driver),
-        engine.members());
+    return engine.withJobs(Optional.of(driver), stop);
   }
 
   @Override

@@ -63,13 +63,7 @@ public final class MemoryJobs implements LeaderMarks {
             existing().ifPresent(own -> own.close(settings.drainTimeout()));
           }
         };
-    return new Participant(
-        engine.watch(),
-        engine.elections(),
-        engine.leaders(),
-        stop,
-        engine.jobs(),
-        engine.members());
+    return engine.withJobs(engine.jobs(), stop);
   }
 
   private synchronized void beginStop() {

@@ -38,6 +38,10 @@ public record Participant(
   /** The default election and its monitor. */
   public record Entered(Election election, ElectionMonitor monitor) {}
 
+  Participant withJobs(Optional<JobDriver> driver, Runnable stop) {
+    return new Participant(watch, elections, leaders, stop, driver, members);
+  }
+
   static Participant of(ElectionNode node, String name) {
     return new Participant(
         () -> new Entered(node.election(), node.monitor()),

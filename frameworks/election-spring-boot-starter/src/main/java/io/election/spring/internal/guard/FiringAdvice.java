@@ -203,7 +203,7 @@ public final class FiringAdvice implements MethodInterceptor {
       return ReactorCalls.firings(
           LeaderOnlyAdvisor.proceed(call),
           advisor.guard(use),
-          advisor.cancelledCallTime(),
+          advisor.cancelledCallTime.obtain(),
           () -> Further.unlessLocked(take(use), advisor.guard(use)));
     }
     Claimer claimer = take(use);

@@ -132,7 +132,7 @@ public final class GuardedMethods {
         : uses.get(ClassUtils.getMostSpecificMethod(method, ClassUtils.getUserClass(type)));
   }
 
-  Settings settings() {
+  public Settings settings() {
     return Settings.unchecked(new EnvironmentKeys(environment));
   }
 

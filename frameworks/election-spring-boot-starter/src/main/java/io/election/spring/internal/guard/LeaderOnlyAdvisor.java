@@ -7,6 +7,7 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.calls.internal.GuardDeclaration;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.fence.ApplicationFences;
+import io.election.spring.internal.LibraryObjects;
 import io.election.spring.internal.transactions.TransactionAdvice;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -25,7 +26,7 @@ import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.core.Ordered;
-import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Keeps {@code @LeaderOnly} methods from running where this replica does not lead. It stands inside
@@ -44,17 +45,18 @@ public final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor 
       "org.springframework.transaction.config.internalTransactionAdvisor";
 
   private static final boolean HAS_JDBC =
-      ClassUtils.isPresent(
-          "org.springframework.jdbc.core.JdbcTemplate", LeaderOnlyAdvisor.class.getClassLoader());
+      LibraryObjects.isPresent("org.springframework.jdbc.core.JdbcTemplate");
 
   private final transient GuardedMethods methods;
   private final transient ListableBeanFactory beans;
+  final transient SingletonSupplier<Duration> cancelledCallTime;
   private final transient Map<GuardDeclaration, GuardedMethod> guards = new ConcurrentHashMap<>();
   private final transient MethodInterceptor advice = this::intercept;
 
   public LeaderOnlyAdvisor(GuardedMethods methods, ListableBeanFactory beans) {
     this.methods = methods;
     this.beans = beans;
+    this.cancelledCallTime = SingletonSupplier.of(() -> methods.settings().cancelledCallTime());
     setClassFilter(type -> !methods.of(type).isEmpty());
   }
 
@@ -92,11 +94,9 @@ public final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor 
   }
 
   public Election election(String name) {
-    return name.isEmpty() ? beans.getBean(Election.class) : named(name);
-  }
-
-  private Election named(String name) {
-    return application().declared(beans.getBean(Elections.class), name);
+    return name.isEmpty()
+        ? beans.getBean(Election.class)
+        : application().declared(beans.getBean(Elections.class), name);
   }
 
   private ApplicationElections application() {
@@ -121,9 +121,9 @@ public final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor 
     // Each subscription passes the rest of the chain anew.
     return switch (SpringRules.advisedType(use.method())) {
       case SpringRules.MONO ->
-          ReactorCalls.mono(guard, cancelledCallTime(), () -> proceed(copy(call)));
+          ReactorCalls.mono(guard, cancelledCallTime.obtain(), () -> proceed(copy(call)));
       case SpringRules.FLUX ->
-          ReactorCalls.flux(guard, cancelledCallTime(), () -> proceed(copy(call)));
+          ReactorCalls.flux(guard, cancelledCallTime.obtain(), () -> proceed(copy(call)));
       default -> guard.call(call.getArguments(), () -> proceed(call));
     };
   }
@@ -149,10 +149,6 @@ public final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor 
     return HAS_JDBC
         ? new TransactionAdvice(beans, use.bean(), use.method())
         : (resources, database) -> Optional.empty();
-  }
-
-  Duration cancelledCallTime() {
-    return beans.getBean(RuntimeHolder.class).cancelledCallTime();
   }
 
   private static MethodInvocation copy(MethodInvocation call) {

@@ -9,10 +9,10 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.GrantSteps;
 import io.election.framework.calls.internal.OuterTransactions;
-import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import io.election.spring.internal.BeanResources;
 import io.election.spring.internal.EnvironmentKeys;
+import io.election.spring.internal.LibraryObjects;
 import io.election.spring.internal.TestContexts;
 import io.election.spring.internal.transactions.BoundEntityManagers;
 import io.election.spring.internal.transactions.JdbcTransactions;
@@ -21,7 +21,6 @@ import io.election.spring.internal.transactions.ReactiveTransaction;
 import io.election.spring.internal.transactions.SeveralTransactions;
 import io.election.spring.internal.transactions.SpringTransactionEnd;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -41,7 +40,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Describes the runtime by the context's keys and beans. */
 public final class RuntimeHolder implements AutoCloseable {
@@ -66,13 +64,10 @@ public final class RuntimeHolder implements AutoCloseable {
   private final Set<Class<?>> resourceTypes = ConcurrentHashMap.newKeySet();
   private final ClassLoader loader;
   private final AtomicBoolean hasReportedTest = new AtomicBoolean();
-  private final SingletonSupplier<Duration> drainTimeout;
-  private final SingletonSupplier<Duration> cancelledCallTime;
 
   /** Null without {@code spring-jdbc}. */
   private final @Nullable SeveralTransactions several =
-      ClassUtils.isPresent(
-              "org.springframework.jdbc.datasource.ConnectionHolder", getClass().getClassLoader())
+      LibraryObjects.isPresent("org.springframework.jdbc.datasource.ConnectionHolder")
           ? new SeveralTransactions()
           : null;
 
@@ -82,12 +77,6 @@ public final class RuntimeHolder implements AutoCloseable {
   public RuntimeHolder(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
     this.environment = environment;
     this.beans = beans;
-    this.drainTimeout =
-        SingletonSupplier.of(
-            () -> Settings.unchecked(new EnvironmentKeys(environment)).drainTimeout());
-    this.cancelledCallTime =
-        SingletonSupplier.of(
-            () -> Settings.unchecked(new EnvironmentKeys(environment)).cancelledCallTime());
     this.loader =
         Optional.ofNullable(beans.getBeanClassLoader()).orElse(getClass().getClassLoader());
     application.fences().chooseRowsBy(() -> TestContexts.fenceRows(environment));
@@ -95,14 +84,6 @@ public final class RuntimeHolder implements AutoCloseable {
 
   public ApplicationElections application() {
     return application;
-  }
-
-  public Duration drainTimeout() {
-    return drainTimeout.obtain();
-  }
-
-  Duration cancelledCallTime() {
-    return cancelledCallTime.obtain();
   }
 
   /** Returns the names of the beans that the engine may use, such as its data source. */
@@ -175,15 +156,13 @@ public final class RuntimeHolder implements AutoCloseable {
 
   private final class SpringContainer implements Container {
     private final boolean hasTransactions =
-        ClassUtils.isPresent(
-            "org.springframework.transaction.TransactionManager", getClass().getClassLoader());
+        LibraryObjects.isPresent("org.springframework.transaction.TransactionManager");
 
     private final boolean hasMyBatis =
-        ClassUtils.isPresent("org.mybatis.spring.SqlSessionHolder", getClass().getClassLoader());
+        LibraryObjects.isPresent("org.mybatis.spring.SqlSessionHolder");
     private final boolean hasJpa =
-        ClassUtils.isPresent("jakarta.persistence.EntityManager", getClass().getClassLoader())
-            && ClassUtils.isPresent(
-                "org.springframework.orm.jpa.EntityManagerHolder", getClass().getClassLoader());
+        LibraryObjects.isPresent("jakarta.persistence.EntityManager")
+            && LibraryObjects.isPresent("org.springframework.orm.jpa.EntityManagerHolder");
     private final OuterTransactions outer = new OuterTransactions();
 
     @Override

@@ -13,7 +13,6 @@ import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.CronTimer;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.UnrecordedCalls;
-import io.election.member.keys.Settings;
 import io.election.spring.internal.guard.FiringAdvice;
 import io.election.spring.internal.guard.FiringAdvice.JobMethod;
 import io.election.spring.internal.guard.GuardedMethods;
@@ -66,8 +65,7 @@ public final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable 
   private final ConfigurableListableBeanFactory beans;
   private volatile List<JobSpec> foreseen = List.of();
 
-  public ScheduledJobs(
-      ConfigurableListableBeanFactory beans, RuntimeHolder holder, Settings settings) {
+  public ScheduledJobs(ConfigurableListableBeanFactory beans, RuntimeHolder holder) {
     this.beans = beans;
     this.methods = beans.getBean(GuardedMethods.class);
     this.jobBeans = beans.getBean(JobBeans.class);
@@ -83,9 +81,9 @@ public final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable 
       holder.application().fences().serveTest();
       beans.getBeanProvider(TestKit.Scheduler.class).ifUnique(application::steerBy);
     }
-    this.guards = application.jobs(settings, holder::metrics);
+    this.guards = application.jobs(methods.settings(), holder::metrics);
     this.host = new SpringSchedulerHost(beans);
-    this.inCode = application.scheduler(settings, guards, host);
+    this.inCode = application.scheduler(methods.settings(), guards, host);
   }
 
   public void foresee(List<JobSpec> jobs) {

@@ -263,7 +263,7 @@ public final class LeaderConsumers
             container,
             () -> election(uses.get(0)),
             uses.get(0).description(),
-            context.getBean(RuntimeHolder.class).drainTimeout());
+            methods.settings().drainTimeout());
     consumers.add(consumer);
     uses.forEach(postponed::remove);
     Advised bean = container.handlers().get(0).bean();

@@ -3,6 +3,7 @@ package io.election.spring.internal.transactions;
 import io.election.api.internal.OwnedConnections;
 import io.election.engine.loop.GrantedCall;
 import io.election.framework.calls.internal.OuterTransactions;
+import io.election.spring.internal.LibraryObjects;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -16,15 +17,12 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.test.context.transaction.TestTransaction;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /** Inspects the thread's JDBC transactions. Loaded only where {@code spring-jdbc} is. */
 public final class JdbcTransactions {
 
   private static final boolean HAS_TESTS =
-      ClassUtils.isPresent(
-          "org.springframework.test.context.transaction.TestTransaction",
-          JdbcTransactions.class.getClassLoader());
+      LibraryObjects.isPresent("org.springframework.test.context.transaction.TestTransaction");
 
   private JdbcTransactions() {}
 

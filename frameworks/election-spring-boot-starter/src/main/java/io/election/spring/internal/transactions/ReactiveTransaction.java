@@ -2,17 +2,15 @@ package io.election.spring.internal.transactions;
 
 import io.election.api.Registration;
 import io.election.api.thread.CallScope;
+import io.election.spring.internal.LibraryObjects;
 import org.springframework.transaction.reactive.TransactionContext;
-import org.springframework.util.ClassUtils;
 import reactor.util.context.ContextView;
 
 /** Stands in the {@link CallScope} while a subscriber with an open transaction asks for a lock. */
 public final class ReactiveTransaction {
 
   private static final boolean IS_POSSIBLE =
-      ClassUtils.isPresent(
-          "org.springframework.transaction.reactive.TransactionContext",
-          ReactiveTransaction.class.getClassLoader());
+      LibraryObjects.isPresent("org.springframework.transaction.reactive.TransactionContext");
 
   private ReactiveTransaction() {}
 
