@@ -49,8 +49,14 @@ final class NamedElection {
     return queue == null ? null : queue.first();
   }
 
+  /** How many others want it. A holder that was told to leave may already want it again. */
   int waiting() {
-    return queue == null ? 0 : queue.size();
+    if (queue == null) {
+      return 0;
+    }
+    return holder != null && holder.isToLeave(this)
+        ? (int) queue.stream().filter(each -> each.session() != holder).count()
+        : queue.size();
   }
 
   /** How many come before this one. */

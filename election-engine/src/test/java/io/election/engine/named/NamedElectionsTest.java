@@ -457,6 +457,19 @@ class NamedElectionsTest {
     assertThat(leader.holder("billing")).isNull();
   }
 
+  @Test
+  void revokedHolderIsNoWaiter() {
+    leads(ALICE, "billing");
+    leader.attach(BOB);
+    leader.say(BOB, want(1, "billing"));
+    leader.ask(new NamedRequest.Revoke("billing"));
+
+    leader.say(ALICE, want(2, "billing"));
+
+    assertThat(leader.holder("billing")).isEqualTo(ALICE.toString());
+    assertThat(leader.show("billing").waiting()).isEqualTo(1);
+  }
+
   private static NamedRequest.Candidacy candidacy(
       String instance, long number, NamedRequest.Held held) {
     return new NamedRequest.Candidacy("billing", "job", instance, number, TTL, "", held);
