@@ -64,6 +64,12 @@ function claims(facts, viewer, story) {
       led(id) && end?.reason === REASONS[words] && (isElection || end.ms <= ms) && (!isElection || story.isNoticed || end.reason === 'SUSPENDED' || end.ms <= won.ms)],
     [String.raw`(?:Node (\d)| and) handed over to node (\d)`, (id, heir) => (id === undefined || led(id)) && told(heir)],
     [String.raw`(?:Node (\d)| and) began to hand over to node (\d)`, (id) => (id === undefined || led(id)) && ['TRANSFERRED', 'RESIGNED', 'STOPPED'].includes(end?.reason)],
+    [String.raw`Node (\d) knew no leader for ${SPAN}`, (own, span) => {
+      const next = facts.find((fact) => fact.node === viewer && fact.event === 'leader-changed' && fact.term > term);
+      const known = last('leader-changed', (fact) => fact.node === viewer && fact.term === term);
+      const lost = facts.slice(facts.indexOf(known)).find((fact) => fact.node === viewer && fact.event.endsWith('-lost'));
+      return Number(own) === viewer && isAbout(span, next.ms - lost.ms);
+    }],
     ['No new leader is known', () => facts.findLast(({ node, event }) => node === viewer && event.startsWith('leader-')).event === 'leader-lost'],
   ];
 }
@@ -85,7 +91,8 @@ const counts = new Map();
 const wrong = [];
 
 function judge(facts, viewer, events, accounts, where) {
-  const { stories } = tell(events, viewer, accounts);
+  const others = [...accounts].filter(([id]) => id !== viewer).map(([nodeId, each]) => ({ nodeId, events: each, isWitness: false }));
+  const { stories } = tell([...others, { nodeId: viewer, events, isWitness: true }]);
   const terms = new Set(events.filter(({ event }) => event === 'leader-changed').map(({ term }) => term));
   assert.deepEqual(stories.filter(({ text }) => text.includes('was elected')).map(({ term }) => term), [...terms], where);
   for (const story of stories) {

@@ -246,6 +246,21 @@ class ScriptedClusterIT extends ScriptedDashboard {
   }
 
   @Test
+  void keepsTheHistoryWhenItTurnsToARestartedNode() {
+    open();
+    cluster.kill(3);
+    cluster.node(3).start(THEN.plusSeconds(6_000));
+    cluster.elect(3, 11, THEN.plusSeconds(6_001));
+    awaitText(page::history, "Term 11");
+
+    cluster.kill(1);
+
+    awaitText(page::history, "Node 3 started.");
+    assertThat(page.history())
+        .contains("Node 1 handed over to node 3, which was elected in 7 ms. Term 10", "Term 8");
+  }
+
+  @Test
   void saysThatAMinorityCannotElect() {
     open();
 

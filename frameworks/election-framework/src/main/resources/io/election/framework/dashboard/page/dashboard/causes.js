@@ -4,16 +4,19 @@ const RETRY_MS = 1_000;
 /** Asks the nodes that led for their own events: only they know when they were elected, and why they stopped. */
 export class Causes {
   #historyOf;
-  #onFound;
+  #onRead;
+  #onDue;
   #attempts = new Map();
   #asking = new Set();
 
-  /** The events of each node that has answered, by its id. */
-  accounts = new Map();
-
-  constructor(historyOf, onFound) {
+  /**
+   * @param onRead hears the id and the events of a node that has answered
+   * @param onDue called when a node can be asked again
+   */
+  constructor(historyOf, onRead, onDue) {
     this.#historyOf = historyOf;
-    this.#onFound = onFound;
+    this.#onRead = onRead;
+    this.#onDue = onDue;
   }
 
   /** Asks for these events a few times, because a node may record one a moment after the others have heard of it. */
@@ -34,11 +37,10 @@ export class Causes {
     this.#asking.add(id);
     const events = await this.#historyOf(id).catch(() => []);
     if (events.length > 0) {
-      this.accounts.set(id, events);
-      this.#onFound();
+      this.#onRead(id, events);
     }
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     this.#asking.delete(id);
-    this.#onFound();
+    this.#onDue();
   }
 }

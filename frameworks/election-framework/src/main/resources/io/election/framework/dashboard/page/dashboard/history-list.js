@@ -1,3 +1,4 @@
+import { merged } from './accounts.js';
 import { Causes } from './causes.js';
 import { tell } from './story.js';
 import { time, write } from './words.js';
@@ -12,7 +13,7 @@ export class HistoryList {
   #source;
   #sightings;
   #causes;
-  #events = [];
+  #accounts = [];
   #nodeId = null;
   /** How much later it is by this node's clock than by the browser's. */
   #aheadMs = 0;
@@ -30,7 +31,7 @@ export class HistoryList {
     this.#list = list;
     this.#source = source;
     this.#sightings = sightings;
-    this.#causes = new Causes(historyOf, () => this.update());
+    this.#causes = new Causes(historyOf, (nodeId, events) => this.#read({ nodeId, events, isWitness: false }), () => this.update());
     this.#more.addEventListener('click', () => {
       this.#showsAll = !this.#showsAll;
       this.#draw();
@@ -48,10 +49,13 @@ export class HistoryList {
       // Until something happens, no more is known than that it is not earlier there than at the last event.
       this.#aheadMs = isLive ? latest - Date.now() : Math.max(0, latest - Date.now() || 0);
     }
-    this.#events = events;
-    this.#causes.accounts.set(nodeId, events);
     this.#nodeId = nodeId;
     this.#source.textContent = `As seen by node ${nodeId}, newest first.`;
+    this.#read({ nodeId, events, isWitness: true });
+  }
+
+  #read(reading) {
+    this.#accounts = merged(this.#accounts, reading);
     this.update();
   }
 
@@ -70,7 +74,6 @@ export class HistoryList {
   }
 
   unavailable(nodeId) {
-    this.#events = [];
     this.#nodeId = nodeId;
     this.#source.textContent = `Node ${nodeId} provides no history. The list shows what this page has observed.`;
     this.update();
@@ -84,7 +87,7 @@ export class HistoryList {
 
   /** Tells it anew: there is something that it did not know. */
   update() {
-    const { stories, wanted } = tell(this.#events, this.#nodeId, this.#causes.accounts);
+    const { stories, wanted } = tell(this.#accounts);
     this.#causes.ask(wanted);
     const seen = [...this.#sightings.all, ...this.#observed].map(({ time: ms, tone, text }) => {
       const order = ms + this.#aheadMs;
