@@ -30,6 +30,7 @@ test('a hand-over ends with a later leader, or after a long silence', () => {
   const from = { id: 3, term: 10 };
   const silent = (silentForMs) => [{ id: 3, silentForMs }];
   assert.equal(endOfHandOver(from, { leader: from, members: [{ id: 3 }] }), null);
+  assert.equal(endOfHandOver(from, { leader: { id: 3, term: 11 }, members: [{ id: 3 }] }), null);
   assert.equal(endOfHandOver(from, { leader: null, members: silent(3_000) }), null);
   assert.deepEqual(endOfHandOver(from, { leader: { id: 2, term: 11 }, members: silent(3_000) }), { leaderId: 2, term: 11 });
   assert.equal(endOfHandOver(from, { leader: null, members: silent(16_000) })?.leaderId, null);

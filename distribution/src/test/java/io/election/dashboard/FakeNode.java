@@ -62,6 +62,7 @@ final class FakeNode {
   private volatile @Nullable String warning;
   private volatile boolean failsStatus;
   private volatile boolean ignoresTransfers;
+  private volatile boolean refusesLogins;
   private @Nullable String impediment;
   private boolean outOfReach;
   private long stoppedNanos;
@@ -172,6 +173,11 @@ final class FakeNode {
     ignoresTransfers = true;
   }
 
+  /** From now on, it answers with 401, as after a restart with other passwords. */
+  void refuseLogins() {
+    refusesLogins = true;
+  }
+
   private static void awaitStop() {
     try {
       new CountDownLatch(1).await();
@@ -224,6 +230,8 @@ final class FakeNode {
       }
       if (exchange.getRequestMethod().equals("OPTIONS")) {
         exchange.sendResponseHeaders(204, -1);
+      } else if (refusesLogins && path.startsWith("/election")) {
+        json(exchange, 401, Map.of("detail", "this login is not accepted"));
       } else if (path.equals("/election")) {
         json(exchange, 200, status());
       } else if (path.equals("/election/history")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.fixtures.servers.Ports;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** The dashboard changes the members, hands over and pauses. */
@@ -80,6 +81,62 @@ class ScriptedControlsIT extends ScriptedDashboard {
     awaitOutcome("The hand-over failed: Node 2 was elected for term 11.");
     page.press("pause");
     assertThat(page.question()).contains("Pause node 5?");
+  }
+
+  @Test
+  void aHandOverAsksTheLeaderOfTheMomentOfTheAnswer() {
+    page.steer(5, "transfer");
+    cluster.elect(2, 11, THEN.plusSeconds(6_000));
+    page.await("another leader", page::headline, "Node 2 leads"::equals);
+    page.answer("yes");
+    awaitOutcome("Node 5 was elected for term 12.");
+    awaitText(page::history, "Node 2 handed over to node 5");
+
+    page.steer(1, "transfer");
+    cluster.elect(1, 13, THEN.plusSeconds(7_000));
+    page.await("its goal", page::headline, "Node 1 leads"::equals);
+    page.answer("yes");
+    awaitOutcome("Node 1 leads already.");
+  }
+
+  @Test
+  void aLoginLastsWhileAnyNodeAcceptsIt() {
+    logInAndPause(4);
+
+    cluster.node(1).refuseLogins();
+
+    awaitText(page::notices, "Node 1 refuses this page, so it uses the others: this login is not");
+    page.steer(2, "transfer");
+    page.answer("yes");
+    awaitOutcome("Node 2 was elected for term 11.");
+    assertThat(page.text("#login")).isEqualTo("Log out ada");
+
+    cluster.nodes().forEach(FakeNode::refuseLogins);
+    awaitText(page::loginQuestion, "Log in to see this cluster");
+  }
+
+  @Test
+  void logOutLeavesADeadNodeForAnother() {
+    logInAndPause(4);
+    cluster.kill(1);
+    browser.findElement(By.id("login")).click();
+    page.await("another node", browser::getCurrentUrl, url -> !url.equals(cluster.url(1)));
+    page.await("who leads", page::headline, "Node 3 leads"::equals);
+
+    logInAndPause(5);
+    cluster.close();
+    page.await("no member", page::headline, "This page reaches no member"::equals);
+    browser.findElement(By.id("login")).click();
+    page.await(
+        "nothing else", () -> page.text("body"), text -> text.matches("You are logged out\\..*"));
+  }
+
+  private void logInAndPause(int id) {
+    cluster.guard("ada", "secret");
+    page.steer(id, "pause");
+    page.answer("yes");
+    page.logIn("ada", "secret");
+    page.awaitRow(id, "paused");
   }
 
   @Test

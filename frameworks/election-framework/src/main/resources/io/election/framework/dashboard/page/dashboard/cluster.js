@@ -15,6 +15,8 @@ class Known {
   answeredAt = -Infinity;
   silences = 0;
   hasFailed = false;
+  /** Why it does not answer this page, in its words; null if it has not said so. */
+  refusal = null;
   /** Whether it still answered when any node last did. Only another's answer shows that this browser is online. */
   isDirect = false;
 
@@ -45,7 +47,7 @@ export class Cluster {
       // Only the latest count: a leader may shorten its leases.
       this.#leasesMs = [...this.#leasesMs.slice(-50), status.leaseRemainingMs];
     }
-    Object.assign(this.#of(status.nodeId), { status, answeredAt: at, silences: 0, hasFailed: false });
+    Object.assign(this.#of(status.nodeId), { status, answeredAt: at, silences: 0, hasFailed: false, refusal: null });
     this.#known.forEach((known) => (known.isDirect = known.answers(at)));
   }
 
@@ -53,10 +55,10 @@ export class Cluster {
    * A node that answered before did not answer now.
    *
    * @param hasFailed whether the connection failed, and the answer is not only late
+   * @param refusal why the node refuses this page, if it has said so
    */
-  silent(id, hasFailed) {
-    this.#of(id).silences++;
-    this.#of(id).hasFailed = hasFailed;
+  silent(id, hasFailed, refusal = null) {
+    Object.assign(this.#of(id), { hasFailed, refusal }).silences++;
   }
 
   /** Whether this page knows the members and reaches none. It then knows nothing about the cluster's state. */
@@ -104,7 +106,7 @@ export class Cluster {
 
   #viewOf({ id, address, kind = 'VOTER', becomes = null }, now, witness) {
     const known = this.#of(id);
-    const member = { id, address, kind, becomes };
+    const member = { id, address, kind, becomes, refusal: known.refusal };
     if (known.isDirect && witness !== null) {
       return { ...member, sight: 'direct', ...ownWords(known, now) };
     }
@@ -145,9 +147,12 @@ export class Cluster {
 
 export const majorityOf = (voters) => Math.floor(voters / 2) + 1;
 
-/** The leader of a later term than this one's; a leaderId of null if this one has long been silent; otherwise null. */
+/**
+ * Another leader in a later term; a leaderId of null if this one has long been silent; otherwise null. A leader that was
+ * elected again may still hand over.
+ */
 export function endOfHandOver(from, { leader, members }) {
-  if (leader !== null && leader.term > from.term) {
+  if (leader !== null && leader.id !== from.id && leader.term > from.term) {
     return { leaderId: leader.id, term: leader.term };
   }
   return members.some(({ id, silentForMs }) => id === from.id && silentForMs > GIVEN_UP_MS) ? { leaderId: null, term: null } : null;

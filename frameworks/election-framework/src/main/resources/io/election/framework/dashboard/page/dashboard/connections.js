@@ -1,10 +1,14 @@
 import { Poller } from './poller.js';
 
+/** A proxy that follows the leader leads to one node again after so many answers of that node. */
+const LATEST_ANSWERS = 20;
+
 /** Keeps asking each member: first the node that served this page, then those that are named. */
 export class Connections {
   #origin = new URL('.', document.baseURI);
   #pollers = new Map();
-  #servedBy = new Set();
+  /** Who gave the latest answers at this page's address. */
+  #servedBy = [];
   #options;
   #own;
 
@@ -15,7 +19,7 @@ export class Connections {
     this.#own = this.#poller(this.#origin, {
       onStatus: (status, at) => {
         id = status.nodeId;
-        this.#servedBy.add(id);
+        this.#servedBy = [...this.#servedBy, id].slice(-LATEST_ANSWERS);
         this.#options.onStatus(status, at);
       },
       onSilence: (failure) => this.#options.onSilence(id, failure),
@@ -24,7 +28,7 @@ export class Connections {
 
   /** The node that served this page; null if not known, or if several do in turn behind one address. */
   get servedBy() {
-    return this.#servedBy.size === 1 ? [...this.#servedBy][0] : null;
+    return new Set(this.#servedBy).size === 1 ? this.#servedBy[0] : null;
   }
 
   /** Where this member is asked. */
@@ -38,7 +42,7 @@ export class Connections {
 
   /** Asks these from now on, and nobody else but the node that served this page. */
   keepTo(members) {
-    const wanted = new Map(members.filter(({ id }) => !this.#servedBy.has(id)).map(({ id, address }) => [`${id} ${address}`, { id, address }]));
+    const wanted = new Map(members.filter(({ id }) => !this.#servedBy.includes(id)).map(({ id, address }) => [`${id} ${address}`, { id, address }]));
     for (const [key, poller] of this.#pollers) {
       if (!wanted.has(key)) {
         poller.stop();

@@ -1,5 +1,5 @@
 import { askForMember, confirm } from './dialogs.js';
-import { add, steering } from './steering.js';
+import { add, renewed, steering } from './steering.js';
 import { sentence, write } from './words.js';
 
 /** What is done stays to be read for so long. */
@@ -103,7 +103,8 @@ export class Control {
     }
   }
 
-  async #act({ label, refusal, question, doing, run, until, waiting }) {
+  async #act(action) {
+    const { label, refusal, question } = action;
     if (this.#busy) {
       this.#say('plain', this.#doing === null ? '' : `${this.#doing} “${label}” must wait for that.`);
       return;
@@ -116,6 +117,7 @@ export class Control {
     this.#onAct();
     try {
       if (question === null || (await confirm(this.#questions.confirm, question))) {
+        const { doing, run, until, waiting } = renewed(action, this.#view, this.#base);
         this.#doing = doing;
         this.#say('plain', doing);
         const text = await run((test) => this.#when(test));

@@ -1,3 +1,4 @@
+import { MOST_EVENTS } from './accounts.js';
 import { EventStream } from './event-stream.js';
 import { getJson } from './http.js';
 
@@ -34,6 +35,10 @@ export class Feed {
 
   get nodeId() {
     return this.#nodeId;
+  }
+
+  get base() {
+    return this.#base;
   }
 
   /** Listens to this node from now on, and to no other. */
@@ -79,7 +84,7 @@ export class Feed {
       const key = ({ id, event }) => `${id} ${event}`;
       const known = new Set(history.map(key));
       // No event tells the first list, so that nobody could say who has joined in the next.
-      const list = { event: 'members-known', reason: this.#members().join(', '), at: history.at(-1)?.at };
+      const list = { event: 'members-known', reason: this.#members().join(', '), at: history.at(-1)?.at ?? new Date().toISOString() };
       this.#events = [...history, list, ...this.#events.filter((event) => !known.has(key(event)))];
       this.#loaded = true;
       this.#tell(false);
@@ -88,7 +93,7 @@ export class Feed {
 
   #add(event) {
     if (!this.#events.some(({ id, event: kind }) => id === event.id && kind === event.event)) {
-      this.#events.push(event);
+      this.#events = [...this.#events, event].slice(-MOST_EVENTS);
       this.#tell(true);
     }
   }

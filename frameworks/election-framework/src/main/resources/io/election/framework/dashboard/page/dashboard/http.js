@@ -60,6 +60,13 @@ export async function accepts(url, authorization) {
   return status >= 500 ? null : status !== 401;
 }
 
+/** Asks several servers. One that accepts is enough, because another may have been restarted with other logins. */
+export async function anyAccepts(urls, authorization) {
+  const answers = urls.map((url) => accepts(url, authorization));
+  const yes = Promise.any(answers.map(async (answer) => (await answer) || Promise.reject()));
+  return yes.catch(async () => ((await Promise.all(answers)).includes(false) ? false : null));
+}
+
 /** Puts the conclusion before the reason, unless the node gave no answer: it may have acted nevertheless. */
 export function failed(conclusion, { message, isUnanswered }) {
   return isUnanswered ? sentence(message) : `${conclusion}: ${sentence(message)}`;

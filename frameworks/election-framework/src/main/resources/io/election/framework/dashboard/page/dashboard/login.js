@@ -2,6 +2,8 @@ import { write } from './words.js';
 
 export const IS_APPLICATION = document.documentElement.dataset.source === 'application';
 
+const PAGE_MS = 3_000;
+const LOGGED_OUT = 'You are logged out. No server of this page answers, so reload it later.';
 const TO_SEE = `Log in to see this ${IS_APPLICATION ? 'application' : 'cluster'}`;
 const TO_STEER = IS_APPLICATION ? 'Log in to control this application' : 'Log in with the role admin to control this cluster';
 
@@ -11,6 +13,7 @@ class Login {
   #button = null;
   #onChange = () => {};
   #check = null;
+  #checking = null;
   #name = null;
   #authorization = null;
   #purpose = TO_STEER;
@@ -22,14 +25,15 @@ class Login {
    * @param form asks a person
    * @param button logs in or out, and is there once a login is known to be possible
    * @param onChange called when somebody has logged in or out, or is to log in
-   * @param check promises whether the server accepts a header; null if it does not say
+   * @param check promises whether a server accepts a header; null if none says
+   * @param otherPage gives the address of this page on another server that answers, if there is one
    */
-  connect(form, button, onChange, check) {
+  connect(form, button, onChange, check, otherPage = () => undefined) {
     this.#check = check;
     this.#form = form;
     this.#button = button;
     this.#onChange = onChange;
-    button.addEventListener('click', () => (this.#name === null ? this.#ask() : location.reload()));
+    button.addEventListener('click', () => (this.#name === null ? this.#ask() : this.#logOut(otherPage())));
   }
 
   /** Shows the button before any request was refused. */
@@ -54,13 +58,38 @@ class Login {
    * @param isSteering whether a person waits for it, and is asked even if he did not want to be before
    */
   async refused(authorization, isSteering) {
+    const isAcceptedElsewhere = authorization !== null && !IS_APPLICATION && (await this.#isAccepted(authorization));
     if (authorization !== this.#authorization) {
       return true; // Somebody has logged in meanwhile.
+    }
+    if (isAcceptedElsewhere) {
+      return false;
     }
     this.#purpose = isSteering ? TO_STEER : TO_SEE;
     this.#isWrong = authorization !== null;
     this.#set(null, null);
     return isSteering || !this.#declined ? this.#ask() : false;
+  }
+
+  /** Asks the nodes once for all refusals that come together. */
+  #isAccepted(authorization) {
+    this.#checking ??= this.#check(authorization).finally(() => (this.#checking = null));
+    return this.#checking;
+  }
+
+  /** Loads the page anew from a server that answers. Without one, the browser would show its own error. */
+  async #logOut(otherPage) {
+    this.#declined = true;
+    this.#set(null, null);
+    [...document.body.children].forEach((part) => part.toggleAttribute('hidden', true));
+    const options = { cache: 'no-store', credentials: 'omit', redirect: 'manual', signal: AbortSignal.timeout(PAGE_MS) };
+    if (await fetch(location.href, options).then(({ status }) => status < 500, () => false)) {
+      location.reload();
+    } else if (otherPage !== undefined) {
+      location.replace(otherPage);
+    } else {
+      write(document.body.appendChild(document.createElement('p')), LOGGED_OUT);
+    }
   }
 
   /** Asks a person, once at a time, and gives whether somebody has logged in. */

@@ -5,7 +5,7 @@ import { Elections } from './elections.js';
 import { Feed, loadHistory } from './feed.js';
 import { Heartbeats } from './heartbeats.js';
 import { HistoryList } from './history-list.js';
-import { accepts } from './http.js';
+import { anyAccepts } from './http.js';
 import { LoginForm } from './login-form.js';
 import { login } from './login.js';
 import { Members } from './members.js';
@@ -60,7 +60,7 @@ const connections = new Connections({
   onSilence: (id, failure) => {
     refusal = failure.isRefusal ? failure.message : null;
     if (id !== null) {
-      cluster.silent(id, failure instanceof TypeError); // What fetch throws if the connection fails.
+      cluster.silent(id, failure instanceof TypeError, refusal); // Fetch throws that type if the connection fails.
     }
     draw();
   },
@@ -95,14 +95,20 @@ login.connect(
     draw();
   },
   acceptsLogin,
+  otherPage,
 );
 acceptsLogin(null).then((isOpen) => isOpen === false && login.offer());
 
-/** Asks the node that served this page, or another one if that is gone. */
+/** Asks each node that answers or refuses, and the one that served this page unless it is known to be gone. */
 function acceptsLogin(authorization) {
-  const direct = present.members.filter(({ sight }) => sight === 'direct').map(({ id }) => id);
-  const base = direct.length === 0 || direct.includes(connections.servedBy) ? document.baseURI : baseOf(direct[0]);
-  return accepts(new URL('election/login', base), authorization);
+  const asked = present.members.filter(({ sight, refusal }) => sight === 'direct' || refusal !== null).map(({ id }) => baseOf(id));
+  const bases = asked.length > 0 && connections.servedBy !== null ? asked : [document.baseURI, ...asked];
+  return anyAccepts(bases.map((base) => new URL('election/login', base)), authorization);
+}
+
+function otherPage() {
+  const other = present.members.find(({ id, sight }) => sight === 'direct' && id !== connections.servedBy);
+  return other && baseOf(other.id);
 }
 
 function baseOf(id) {
@@ -149,7 +155,9 @@ function draw() {
 function listen() {
   const direct = present.members.filter(({ sight }) => sight === 'direct').map(({ id }) => id);
   const isLeaderBack = direct.includes(lateLeader) && present.leader?.id === lateLeader;
-  if (direct.length === 0 || (direct.includes(feed.nodeId) && !isLeaderBack)) {
+  // Behind a proxy, the page's address can come to lead to another node.
+  const isHeard = direct.includes(feed.nodeId) && feed.base.href === baseOf(feed.nodeId).href;
+  if (direct.length === 0 || (isHeard && !isLeaderBack)) {
     return;
   }
   const next = [connections.servedBy, present.leader?.id].find((id) => direct.includes(id)) ?? direct[0];

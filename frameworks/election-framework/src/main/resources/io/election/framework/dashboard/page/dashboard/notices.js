@@ -1,4 +1,4 @@
-import { sentence, write } from './words.js';
+import { nodes, sentence, verb, write } from './words.js';
 
 /** Shows the nodes' warnings and what is unusual about this page's connections, below everything, where it moves nothing. */
 export class Notices {
@@ -19,6 +19,7 @@ export class Notices {
     const served = view.members.find(({ id }) => id === servedBy);
     const notice =
       (refusal === null ? null : { text: sentence(refusal) }) ??
+      refusingMembers(view) ??
       lostServer(view, served, historyOf, base) ??
       stranger(view, servedBy, base) ??
       risk(view) ??
@@ -29,6 +30,15 @@ export class Notices {
       this.#place.replaceChildren(...(notice === null ? [] : draw(notice)));
     }
   }
+}
+
+function refusingMembers({ members }) {
+  const refusing = members.filter(({ refusal }) => refusal !== null);
+  if (refusing.length === 0 || !members.some(({ sight }) => sight === 'direct')) {
+    return null;
+  }
+  const who = `${nodes(refusing.map(({ id }) => id))} ${verb(refusing.length, 'refuses', 'refuse')}`;
+  return { text: sentence(`${who} this page, so it uses the others: ${refusing[0].refusal}`) };
 }
 
 function lostServer(view, served, historyOf, base) {

@@ -1,7 +1,7 @@
 import { getJson } from './http.js';
 
 const TIMEOUT_MS = 1_500;
-/** An address that never answered is most likely one that this browser cannot reach. */
+/** An address that never answered is most likely one that this browser cannot reach. One that refuses will do so again. */
 const RETRY_UNKNOWN_MS = 2_000;
 /** Nobody looks at a hidden page. */
 const HIDDEN_MS = 15_000;
@@ -13,6 +13,7 @@ export class Poller {
   #onAnswer;
   #onSilence;
   #answered = false;
+  #isRefused = false;
   #stopped = false;
   #wake = () => {};
 
@@ -49,9 +50,11 @@ export class Poller {
 
   async #ask() {
     let status;
+    this.#isRefused = false;
     try {
       status = await getJson(this.#url, TIMEOUT_MS);
     } catch (failure) {
+      this.#isRefused = failure.isRefusal;
       if ((this.#answered || failure.isRefusal) && !this.#stopped) {
         this.#onSilence(failure);
       }
@@ -64,7 +67,7 @@ export class Poller {
   }
 
   #pause() {
-    const ms = document.hidden ? HIDDEN_MS : this.#answered ? this.#intervalMs() : RETRY_UNKNOWN_MS;
+    const ms = document.hidden ? HIDDEN_MS : this.#answered && !this.#isRefused ? this.#intervalMs() : RETRY_UNKNOWN_MS;
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, ms);
       this.#wake = () => {

@@ -14,8 +14,9 @@ const RETRY_MS = 200;
 
 /**
  * What can be done with a member, and if not, why not. Each: label, refusal (or null), question (or null), doing (what
- * is said meanwhile), run, and until (or null): what is waited for then. Run gets a function that promises the first
- * result of a test of the present that is not null.
+ * is said meanwhile), run, and until (or null): what is waited for then. Some have already: what is said if
+ * their goal was reached without them. Run gets a function that promises the first result of a test of the present
+ * that is not null.
  *
  * @param base where a member can be asked, by its id
  */
@@ -24,7 +25,17 @@ export function steering(member, view, base) {
     member.kind === 'VOTER' ? handOver(member, view, base) : promote(member, view, base),
     member.paused ? resume(member, base) : pause(member, base),
     remove(member, view, base),
-  ];
+  ].map((each) => ({ ...each, id: member.id }));
+}
+
+/** The same action as of now, because the leader may have changed while a person read its question. */
+export function renewed(asked, view, base) {
+  const member = view.members.find(({ id }) => id === asked.id);
+  if (member === undefined || noLeader(view) !== null) {
+    return asked;
+  }
+  const needless = asked.already && { ...asked, run: async () => asked.already };
+  return steering(member, view, base).find(({ label }) => label === asked.label) ?? needless ?? asked;
 }
 
 const action = (label, refusal, rest = {}) => ({ label, refusal, question: null, until: null, ...rest });
@@ -52,6 +63,7 @@ function handOver(member, view, base) {
         yes: 'Hand over',
       },
       doing: `Node ${id} is handing over…`,
+      already: `Node ${id} no longer leads.`,
       run: (when) => transfer(view.leader, null, base, when),
     });
   }
@@ -64,6 +76,7 @@ function handOver(member, view, base) {
       yes: 'Make leader',
     },
     doing: `Node ${leader} is handing over to node ${id}…`,
+    already: `Node ${id} leads already.`,
     run: (when) => transfer(view.leader, id, base, when),
   });
 }
