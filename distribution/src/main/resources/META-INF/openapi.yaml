@@ -1343,7 +1343,7 @@ components:
             name: {type: string}
             address: {type: string}
         token: {$ref: "#/components/schemas/TokenIfHeld"}
-        since: {type: [string, "null"], description: "By the wall clock of the leader."}
+        since: {type: [string, "null"], description: "By the wall clock of the leader. A hold with a token of an earlier term may be older."}
         waiting: {type: integer, minimum: 0, description: "How many others want it."}
     NamedElections:
       type: object

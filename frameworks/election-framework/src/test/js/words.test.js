@@ -36,6 +36,8 @@ test('only the characters that can deceive are escaped', () => {
   assert.equal(shown('a\u00a0b'), '"a\\u00a0b"');
   assert.equal(shown('e\u0301'), '"e\\u0301"');
   assert.equal(shown('é '), '"é "');
+  assert.equal(shown('a b'), 'a b');
+  assert.equal(shown('a  b'), '"a \\u0020b"');
   assert.equal(shown('"a"'), '"\\"a\\""');
   assert.equal(printable('disk\u202e\u200d'), 'disk\\u202e\\u200d');
 });

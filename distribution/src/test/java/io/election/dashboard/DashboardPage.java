@@ -397,6 +397,34 @@ final class DashboardPage {
             width);
   }
 
+  /** The ordinary words that take two lines, and the buttons that are cut off. */
+  @SuppressWarnings("unchecked")
+  List<String> broken() {
+    return (List<String>)
+        run(
+            """
+            const broken = [];
+            const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+            for (let text; (text = texts.nextNode()); ) {
+              for (const { 0: word, index } of text.data.matchAll(/\\b\\w{2,12}\\b/g)) {
+                const range = new Range();
+                range.setStart(text, index);
+                range.setEnd(text, index + word.length);
+                if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) {
+                  broken.push(word);
+                }
+              }
+            }
+            for (const button of document.querySelectorAll('.card button')) {
+              const room = button.closest('.rows, .card').getBoundingClientRect();
+              if (button.getBoundingClientRect().right > room.right + 0.5) {
+                broken.push(button.textContent);
+              }
+            }
+            return broken;
+            """);
+  }
+
   /** Whether all of this element can be seen without scrolling. */
   boolean isOnFirstScreen(String selector) {
     return Boolean.TRUE.equals(
@@ -422,6 +450,11 @@ final class DashboardPage {
         "Emulation.setDeviceMetricsOverride",
         Map.of(
             "width", width, "height", height, "deviceScaleFactor", scale, "mobile", width < 500));
+  }
+
+  /** Sets the browser's preference for the size of text, whose default is 16. */
+  void textSize(int pixels) {
+    browser.executeCdpCommand("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", pixels)));
   }
 
   /** Takes the browser off the network, or puts it back. The servers notice nothing. */

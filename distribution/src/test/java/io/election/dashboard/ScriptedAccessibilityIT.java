@@ -135,6 +135,39 @@ class ScriptedAccessibilityIT extends ScriptedDashboard {
   }
 
   @Test
+  void largeTextBreaksNoWordAndCutsNoButton() {
+    cluster.lead("billing", "builder-2");
+    cluster.stand(2, "PRE_CANDIDATE", 10, 3);
+    page.open(cluster.url(1));
+    awaitText(page::elections, "billing");
+    page.awaitRow(2, "Pre-candidate");
+
+    for (int pixels : List.of(16, 24, 32)) {
+      page.textSize(pixels);
+      assertThat(page.run("return getComputedStyle(document.body).fontSize"))
+          .isEqualTo(pixels + "px");
+      for (int width : List.of(320, 768, 1280, 1920)) {
+        page.size(width, 800, 1);
+        assertThat(page.broken()).as("text of %d px, %d wide", pixels, width).isEmpty();
+        assertThat(page.overflowing(width)).as("text of %d px, %d wide", pixels, width).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void theNextPageOfNamesBeginsOnAPhonesScreen() {
+    IntStream.range(100, 150).forEach(shard -> cluster.lead("shards/" + shard, "builder-2"));
+    page.size(390, 800, 1);
+    open();
+    awaitText(page::elections, "shards/100");
+
+    page.pressInElections("next");
+
+    awaitText(page::elections, "shards/120");
+    assertThat(page.run(IS_ON_SCREEN, "#elections tbody tr")).isEqualTo(true);
+  }
+
+  @Test
   @Tag(PICTURES)
   void pictureOnAPhone() {
     page.size(390, 844, 2);

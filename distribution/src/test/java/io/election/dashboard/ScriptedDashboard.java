@@ -59,6 +59,7 @@ abstract class ScriptedDashboard {
     cluster.handOver(1, 3, THEN.plusSeconds(5_300));
     page = new DashboardPage(browser);
     page.size(1280, 900, 1);
+    page.textSize(16);
     // What moves is drawn sixty times a second, which takes a processor where there is no other.
     page.prefer(false, true);
     if (test.getTags().contains(PICTURES)) {

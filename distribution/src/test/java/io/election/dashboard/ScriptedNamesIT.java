@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 
 /** The dashboard shows named elections and partitions. */
@@ -141,6 +142,18 @@ class ScriptedNamesIT extends ScriptedDashboard {
     }
     page.size(390, 844, 1);
     assertThat(page.isOnFirstScreen("#elections tbody tr")).isTrue();
+  }
+
+  @Test
+  void theCardOfOneNameEndsBelowIt() {
+    cluster.lead("billing", "builder-2");
+    open();
+    awaitText(page::elections, "billing");
+
+    Rectangle card = browser.findElement(By.id("elections")).getRect();
+    Rectangle row = browser.findElement(By.cssSelector("#elections tbody tr")).getRect();
+    assertThat(card.y + card.height - (row.y + row.height)).isLessThan(row.height);
+    assertThat(List.of("#ring", "#rows tr", "#history li")).allMatch(page::isOnFirstScreen);
   }
 
   @Test

@@ -105,7 +105,7 @@ class Row {
     writeBreakable(this.#name, holder === null ? withoutHolder(election) : shown(holder.name));
     write(this.#address, holder?.address ?? '');
     write(this.#token, token ?? '–');
-    write(this.#since, since === null ? '–' : time(new Date(since)));
+    write(this.#since, since === null ? '–' : `${election.isOlder ? 'before ' : ''}${time(new Date(since))}`);
     write(this.#waiting, String(waiting));
     this.#release.hidden = holder === null || !mayRelease;
     this.#transfer.hidden = holder === null || !mayTransfer;

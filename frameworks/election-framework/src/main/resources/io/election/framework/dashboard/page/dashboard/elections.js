@@ -1,6 +1,7 @@
 import { whyNoLeader } from './captions.js';
 import { confirm } from './dialogs.js';
 import { ElectionsTable } from './elections-table.js';
+import { HoldTimes } from './holds.js';
 import { failed, getJson, sendJson } from './http.js';
 import { Moves } from './moves.js';
 import { countInWords, readNames } from './names.js';
@@ -9,6 +10,8 @@ import { sentence, shown as shownName, time, write } from './words.js';
 
 /** There may be a hundred thousand names: a person looks through some, and searches for the others. */
 const PAGE = 20;
+/** So many names leave room for the members below them. */
+const FEW = 4;
 const ASK_MS = 1_000;
 /** For each so many names read, the next reading waits one more interval. */
 const NAMES_AN_INTERVAL = 500;
@@ -31,6 +34,7 @@ export class Elections {
   #onMoves;
   #grids = new PartitionGrids();
   #moves = new Moves();
+  #holdTimes = new HoldTimes();
   #askAt = 0;
   /** The number of names that belong to groups of partitions. */
   #grouped = 0;
@@ -82,6 +86,10 @@ export class Elections {
   #turn(starts) {
     if (starts.length === 0 || this.#isStale() || this.#answer.prefix !== this.#prefix) {
       return;
+    }
+    this.#place.querySelector('.rows').scrollTop = 0;
+    if (this.#place.getBoundingClientRect().top < 0) {
+      this.#place.scrollIntoView();
     }
     if ([this.#starts, this.#answer.starts].every((others) => others.at(-1).after === starts.at(-1).after)) {
       this.#starts = this.#answer.starts = starts;
@@ -137,11 +145,13 @@ export class Elections {
       this.#show(this.#prefix, FIRST); // All that was on this page is gone.
       return;
     }
-    this.#answer = { ...answer, term: leader.term, prefix: this.#prefix, starts: this.#starts, until: this.#askAt + STALE_MS, date: new Date() };
+    const isComplete = !(answer.inheritingMs > 0);
+    const elections = this.#holdTimes.date(answer.elections, leader.term, isComplete);
+    this.#answer = { ...answer, elections, term: leader.term, prefix: this.#prefix, starts: this.#starts, until: this.#askAt + STALE_MS, date: new Date() };
     if (this.#prefix === '' && after === '') {
       this.#grouped = answer.read - answer.elections.length;
     }
-    this.#onMoves(this.#moves.note(answer.elections, answer.groups, !(answer.inheritingMs > 0)));
+    this.#onMoves(this.#moves.note(answer.elections, answer.groups, isComplete));
     this.#draw();
   }
 
@@ -154,6 +164,7 @@ export class Elections {
     // The card keeps its place once it has it: a job that holds a name for a moment must not rearrange the page each time.
     const layout = this.#place.parentElement.dataset;
     layout.names = state !== null && (names > 0 || layout.names === 'true');
+    layout.many = names > FEW || groups.length > 0 || layout.many === 'true';
     layout.groups = groups.length > 0;
     this.#grids.show(groups, this.#isStale(), next === null ? '' : 'There may be more groups. Filter the named elections to find one.');
     if (state === null) {

@@ -37,6 +37,8 @@ export class Members {
     head.scope = 'row';
     head.textContent = `Node ${id}`;
     row.append(head, ...Array.from({ length: 5 }, () => document.createElement('td')));
+    // A title stands before its value where the table has no head.
+    ['Term', 'Vote', 'Lease', 'Last heard'].forEach((title, index) => (row.cells[index + 2].dataset.title = title));
     row.addEventListener('click', () => this.#onChoose(id));
     return row;
   }

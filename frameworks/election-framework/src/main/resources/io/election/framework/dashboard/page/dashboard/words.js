@@ -56,7 +56,8 @@ const SHAPING = [
   String.raw`(?<=\p{Extended_Pictographic}[\ufe0f\p{Emoji_Modifier}]?)\u200d(?=\p{Extended_Pictographic})`,
   String.raw`(?<=(?!\p{Emoji_Presentation})\p{Extended_Pictographic})\ufe0f|(?<=[\d#*])\ufe0f(?=\u20e3)`,
 ].join('|');
-const UNSEEN = new RegExp(String.raw`(?!\x20|${SHAPING})[\p{Cc}\p{Cf}\p{Cs}\p{Z}\u2800\p{Default_Ignorable_Code_Point}]`, 'gu');
+/** A browser draws several spaces as one. */
+const UNSEEN = new RegExp(String.raw`(?!(?<!\x20)\x20|${SHAPING})[\p{Cc}\p{Cf}\p{Cs}\p{Z}\u2800\p{Default_Ignorable_Code_Point}]`, 'gu');
 const UNPRINTABLE = new RegExp(String.raw`(?!${SHAPING})[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]`, 'gu');
 
 const escaped = (text) => text.replace(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
