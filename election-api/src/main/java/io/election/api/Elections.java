@@ -90,6 +90,20 @@ public interface Elections {
   boolean runOnce(String id, Instant due, Runnable task);
 
   /**
+   * Tells a listener of each {@link JobRunEvent} of this replica from now on. It hears of {@link
+   * #runOnce}, and in a framework of all jobs of the application. A stop waits for the listener, at
+   * most until the drain timeout has passed.
+   *
+   * @return ends the subscription
+   * @throws UnsupportedOperationException if an application's own implementation lacks this method
+   * @since 3.0
+   */
+  default Registration subscribeToJobs(Consumer<? super JobRunEvent> listener) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " sends no events of jobs; let it implement subscribeToJobs");
+  }
+
+  /**
    * Runs a task on the calling thread while this replica holds a name, and then releases the name.
    * No other such task of the name runs meanwhile, here or elsewhere, as long as the lease holds;
    * the task checks that with {@link LeaderCall#current}. A call inside the task passes if it has

@@ -2,6 +2,7 @@ package io.election.client;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.JobRunEvent;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.named.Client;
@@ -286,6 +287,13 @@ public final class ElectionClient implements Elections, AutoCloseable {
   @Override
   public Election watch(String name) {
     return participation.watch(name);
+  }
+
+  /** A Raft cluster stores no jobs, so the listener hears nothing. */
+  @Override
+  public Registration subscribeToJobs(Consumer<? super JobRunEvent> listener) {
+    Objects.requireNonNull(listener, "listener");
+    return () -> {};
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.Election;
+import io.election.api.JobRunEvent;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaderMarks;
@@ -19,6 +20,7 @@ import io.election.client.internal.elections.LeasedElection;
 import io.election.client.lease.LeaseSession;
 import io.election.engine.loop.Container;
 import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.JobListeners;
 import io.election.tasks.internal.JobThreads;
 import io.election.tasks.internal.SingleFiring;
 import io.election.tasks.internal.work.SuspensionAwareClock;
@@ -66,6 +68,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   final ClientElections participation;
   private final Duration drainTimeout;
   final Optional<JobDriver> jobs;
+  private final JobListeners listeners;
 
   LeasedElections(
       LeaseBackend backend,
@@ -82,6 +85,9 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     JobRunner runner =
         new JobRunner(client.name(), ttl, maxClockDrift, () -> UUID.randomUUID().toString());
     this.jobs = jobStore.map(store -> new JobDriver(store, marks, runner, new JobThreads(clock)));
+    JobListeners audience = JobListeners.in(() -> container);
+    this.listeners = audience;
+    jobs.ifPresent(driver -> driver.sendEventsTo(audience));
     String mark = jobs.isPresent() ? LeaderMarks.INSTANCE_PREFIX : "";
     Owner owner = new Owner(client.name(), client.address(), mark + UUID.randomUUID());
     this.keeper =
@@ -283,6 +289,11 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   }
 
   @Override
+  public Registration subscribeToJobs(Consumer<? super JobRunEvent> listener) {
+    return listeners.subscribe(listener);
+  }
+
+  @Override
   public Election watch(String name) {
     return participation.watch(name);
   }
@@ -336,15 +347,17 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   /**
    * Leaves all elections. {@link Election#isLeader} turns false and tasks are interrupted. Each
    * name is renewed until its work has stopped, at most for the {@linkplain Builder#drainTimeout
-   * drain timeout}, and is then released.
+   * drain timeout}, and is then released. The listeners of jobs get the rest of that time.
    *
    * <p>Returns when that is done, also if another thread has called it first. A task, a listener, a
    * {@code @LeaderOnly} call and an interrupted thread return at once, and the drain goes on.
    */
   @Override
   public void close() {
+    long began = System.nanoTime();
     jobs.ifPresent(JobDriver::beginStop);
     participation.close(this::released, this::disconnect);
+    listeners.drain(drainTimeout.minusNanos(System.nanoTime() - began));
   }
 
   private CompletableFuture<?> released() {

@@ -1,18 +1,38 @@
 package io.election.api.internal;
 
 import io.election.api.Elections;
+import io.election.api.JobRunEvent;
 import io.election.api.Leader;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderScheduler;
+import io.election.api.Registration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Marks a fake of {@code election-test}, on which the frameworks do not depend. */
 public interface TestKit {
 
+  /** The listeners of an application's jobs. */
+  interface Audience {
+
+    /** Adds a listener. */
+    Registration subscribe(Consumer<JobRunEvent> listener);
+
+    /** Sends an event, and returns when the listeners have handled it. */
+    void send(JobRunEvent event);
+  }
+
+  /** A fake that runs jobs. */
+  interface Jobs extends TestKit {
+
+    /** Shares the events of jobs with an application from now on. */
+    void shareEventsWith(Audience application);
+  }
+
   /** Fake elections, whose free locks the engine in this process can grant. */
-  interface Locks extends TestKit {
+  interface Locks extends Jobs {
 
     /** Returns the replica to which the test has given a key. */
     Optional<Leader> holderOf(String key);
@@ -25,7 +45,7 @@ public interface TestKit {
   }
 
   /** A fake scheduler, which replaces all timers of an application. */
-  interface Scheduler extends TestKit {
+  interface Scheduler extends Jobs {
 
     /**
      * Passes the jobs in code on from now on.

@@ -180,13 +180,14 @@ public final class Firing {
     }
     GuardedCall call = call();
     if (call == null) {
-      job.history().ended(request, Outcome.ABANDONED, "");
+      job.history().ended(request, Outcome.ABANDONED, "", null, false);
       machine.end(request, Outcome.ABANDONED, "");
     } else if (call.isOver()) {
       Optional<Throwable> failure = call.failure().filter(any -> call.outcome() == Outcome.FAILED);
       String error = failure.map(FailureText::of).orElse("");
       String located = call.identity().flatMap(run -> failure.map(run::locate)).orElse(error);
-      job.history().ended(request, call.outcome(), located);
+      boolean willRetry = failure.isPresent() && machine.repeatsFailureOf(request);
+      job.history().ended(request, call.outcome(), located, call, willRetry);
       machine.end(request, call.outcome(), error);
     } else {
       return false;

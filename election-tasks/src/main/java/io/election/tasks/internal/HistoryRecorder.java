@@ -6,19 +6,22 @@ import io.election.api.lease.JobHistoryEvent.Kind;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;
+import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the events of one job into its history, and remembers what this replica has seen. It
- * decides nothing, and ends with its job. Safe for use by any thread.
+ * Turns the events of one job into its history and into those for listeners, and remembers what
+ * this replica has seen. It decides nothing, and ends with its job. Safe for use by any thread.
  */
 public final class HistoryRecorder {
 
@@ -73,19 +76,25 @@ public final class HistoryRecorder {
   private final JobPlatform platform;
   private final boolean isFrequent;
   private final Sink sink;
+  private final RunEvents events;
 
   // Guarded by this.
   private final Map<JobRequest, Begun> runs = new HashMap<>();
+
+  /** The runs that go on here, and whose abandonment the listeners know. */
+  private final Set<Claim> lost = new HashSet<>();
+
   private JobHistory seen = JobHistory.EMPTY;
   private JobEvent.@Nullable CaughtUp caughtUp;
   private @Nullable Sum sum;
   private @Nullable Latest latest;
   private long missed;
 
-  HistoryRecorder(JobPlatform platform, boolean isFrequent, Sink sink) {
+  HistoryRecorder(JobPlatform platform, boolean isFrequent, Sink sink, RunEvents events) {
     this.platform = platform;
     this.isFrequent = isFrequent;
     this.sink = sink;
+    this.events = events;
   }
 
   synchronized void hear(JobEvent event) {
@@ -97,29 +106,37 @@ public final class HistoryRecorder {
         runs.put(run.request(), new Begun(run.claim(), first, run.atNanos(), true));
         latest = new Latest(due, 0, null);
       }
-      case JobEvent.Skipped skips when latest != null && latest.due().equals(skips.run()) -> {
-        latest = new Latest(skips.run(), latest.skipped() + skips.count(), latest.end());
-        latest.shown().ifPresent(this::add);
+      case JobEvent.Skipped skips -> {
+        if (latest != null && latest.due().equals(skips.run())) {
+          latest = new Latest(skips.run(), latest.skipped() + skips.count(), latest.end());
+          latest.shown().ifPresent(this::add);
+        }
+        events.skipped(skips);
       }
       case JobEvent.StartedUnrecorded run -> {
         Claim claim = new Claim(run.due(), null, 1, "", 0, platform.wall());
         runs.put(run.request(), new Begun(claim, run.due(), platform.nanos(), false));
       }
-      case JobEvent.Missed miss -> add(miss(miss.first(), miss.last(), miss.count(), miss.cause()));
+      case JobEvent.Missed miss -> {
+        JobHistoryEvent firings = miss(miss.first(), miss.last(), miss.count(), miss.cause());
+        add(firings);
+        events.missed(firings);
+      }
       case JobEvent.MissedUnrecorded miss when miss.total() > missed -> {
-        remember(
+        JobHistoryEvent firings =
             miss(
                 miss.due(),
                 miss.due(),
                 (int) (miss.total() - missed),
-                "this replica did not lead then, and knows no other that did"));
+                "this replica did not lead then, and knows no other that did");
+        remember(firings);
+        events.missed(firings);
         missed = miss.total();
       }
-      case JobEvent.Abandoned run ->
-          add(abandoned(run.claim(), null, "its replica stopped renewing the run"));
+      case JobEvent.Abandoned run -> abandon(run.claim(), "its replica stopped renewing the run");
       case JobEvent.Lost run -> {
         // Its code may never end.
-        add(abandoned(run.claim()));
+        abandon(run.claim(), NO_LEASE);
       }
       case JobEvent.MissedUnrecorded _,
           JobEvent.Refused _,
@@ -127,7 +144,6 @@ public final class HistoryRecorder {
           JobEvent.Failed _,
           JobEvent.FailedAttempt _,
           JobEvent.Queued _,
-          JobEvent.Skipped _,
           JobEvent.LeftToUnmarked _,
           JobEvent.Rescheduled _,
           JobEvent.Inherited _,
@@ -137,8 +153,32 @@ public final class HistoryRecorder {
     }
   }
 
-  /** Comes before the machine hears of the end, so a stop finds the event waiting. */
-  synchronized void ended(JobRequest request, Outcome outcome, String error) {
+  private void abandon(Claim claim, String cause) {
+    JobHistoryEvent event = abandoned(claim, null, cause);
+    add(event);
+    boolean runsHere = runs.values().stream().anyMatch(run -> run.claim().equals(claim));
+    if (!runsHere || lost.add(claim)) {
+      events.abandoned(event);
+    }
+  }
+
+  /** An operator has abandoned a run through this replica. Its own replica may be dead. */
+  synchronized void abandonedByOperator(Claim claim) {
+    abandon(claim, NO_LEASE);
+  }
+
+  /**
+   * Comes before the machine hears of the end, so a stop finds the event waiting.
+   *
+   * @param call null if the run never reached its method
+   * @param willRetry whether a failure is repeated
+   */
+  synchronized void ended(
+      JobRequest request,
+      Outcome outcome,
+      String error,
+      @Nullable GuardedCall call,
+      boolean willRetry) {
     Begun run = runs.remove(request);
     // Without a record, an abandoned run never began, and is reported as missed.
     if (run == null || (outcome == Outcome.ABANDONED && !run.isRecorded())) {
@@ -177,6 +217,13 @@ public final class HistoryRecorder {
       remember(event);
     }
     sum = isFrequent && outcome == Outcome.SUCCEEDED ? next : null;
+    if (lost.remove(claim) && outcome == Outcome.ABANDONED) {
+      return;
+    } else if (call == null) {
+      events.abandoned(event);
+    } else {
+      events.ended(call, claim, Duration.ofNanos(now - run.nanos()), event.detail(), willRetry);
+    }
   }
 
   private JobHistoryEvent miss(Instant first, Instant last, int count, String cause) {
@@ -184,8 +231,8 @@ public final class HistoryRecorder {
         Kind.MISSED, platform.wall(), first, last, count, "", 0, null, cause, "");
   }
 
-  /** Returns the event of a run that has lost its lease, and may never end. */
-  public static JobHistoryEvent abandoned(Claim claim) {
+  /** Returns the event of a run that an operator has abandoned, and that may never end. */
+  static JobHistoryEvent abandoned(Claim claim) {
     return abandoned(claim, null, NO_LEASE);
   }
 

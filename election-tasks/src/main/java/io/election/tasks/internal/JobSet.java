@@ -1,6 +1,7 @@
 package io.election.tasks.internal;
 
 import io.election.api.Election;
+import io.election.api.JobRunEvent;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.KeyedNames;
 import io.election.api.thread.internal.BargingMonitor;
@@ -73,6 +74,7 @@ public final class JobSet {
 
   private final AtomicBoolean hasReportedNoStore = new AtomicBoolean();
   private volatile boolean hasStarted;
+  private volatile @Nullable JobListeners listeners;
 
   /** Used by the loop alone. It stays set if the look at this job fails. */
   private @Nullable ScheduledJob inHand;
@@ -138,6 +140,18 @@ public final class JobSet {
     hasOtherRunner = areAlive;
   }
 
+  /** Sets who hears of the runs of its jobs. */
+  public void sendEventsTo(@Nullable JobListeners audience) {
+    listeners = audience;
+  }
+
+  void send(JobRunEvent event) {
+    JobListeners present = listeners;
+    if (present != null) {
+      present.send(event);
+    }
+  }
+
   /** Returns the jobs that are not closed. */
   public Stream<ScheduledJob> jobs() {
     return jobs.stream().filter(job -> !job.isClosed());
@@ -196,6 +210,7 @@ public final class JobSet {
 
   private long look() {
     problems.report();
+    Optional.ofNullable(listeners).ifPresent(JobListeners::watch);
     long now = now();
     inHand = inHand == null ? looks.takeDue(now) : inHand;
     for (; inHand != null; inHand = looks.takeDue(now)) {

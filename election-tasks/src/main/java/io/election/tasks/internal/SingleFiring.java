@@ -48,12 +48,22 @@ public final class SingleFiring implements JobTimer {
   /** Returns a job without an election, for one firing. It has to be closed. */
   public static ScheduledJob open(
       JobDriver driver, String id, Consumer<JobEvent> listener, String owner) {
+    return open(driver, id, listener, owner, driver.listeners);
+  }
+
+  private static ScheduledJob open(
+      JobDriver driver,
+      String id,
+      Consumer<JobEvent> listener,
+      String owner,
+      @Nullable JobListeners audience) {
     JobSet alone =
         new JobSet(
             driver.platform,
             new JobSettings(Duration.ZERO, Duration.ZERO, false),
             election -> Optional.empty(),
             Optional::empty);
+    alone.sendEventsTo(audience);
     JobSpec spec =
         new JobSpec(id, "", id, "", JobSchedule.Stated.RUN_ONCE, JobSpec.ALWAYS, 0, false, false);
     ScheduledJob job =
@@ -75,7 +85,8 @@ public final class SingleFiring implements JobTimer {
    * @throws NotLeaderException if no claim of that firing or a later one is known to be stored
    */
   public static boolean claim(JobDriver driver, String id, Instant due, Consumer<String> noStore) {
-    ScheduledJob job = open(driver, id, event -> {}, "");
+    // Such a claim is no run, so no listener hears of it.
+    ScheduledJob job = open(driver, id, event -> {}, "", null);
     try (job) {
       GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);
       if (call != null) {

@@ -320,6 +320,11 @@ public final class JobMachine {
     }
   }
 
+  /** J20: returns whether another attempt follows if this run now ends with a failure. */
+  public boolean repeatsFailureOf(JobRequest request) {
+    return recorded != null && recorded.repeatsFailureOf(request);
+  }
+
   /** Returns whether the framework is to be asked for a firing now. */
   public boolean demands() {
     boolean isOwed =

@@ -146,6 +146,12 @@ public final class RunLease {
     runs.put(run.request(), run);
   }
 
+  /** The record can owe a retry only to its claim. */
+  boolean owesRetryAfter(JobRequest failed, Retries retries) {
+    JobEvent.Started run = runs.get(failed);
+    return run != null && run.claim().equals(latest) && retries.waitAfter(latest).isPresent();
+  }
+
   /** Returns the claim of the run; null if it is none of this lease. */
   @Nullable Claim end(
       JobRequest request, Outcome outcome, String error, Retries retries, JobTime now) {
@@ -158,8 +164,7 @@ public final class RunLease {
     boolean keepsResult =
         retries.repeatsFailures() && hasLatestEnded && outcome != Outcome.ABANDONED;
     if (!awaitsRetry() && !keepsResult) {
-      RetryMark mark =
-          isLatest && retries.waitAfter(latest).isPresent() ? RetryMark.OWED : RetryMark.NOT_OWED;
+      RetryMark mark = owesRetryAfter(request, retries) ? RetryMark.OWED : RetryMark.NOT_OWED;
       String text = outcome == Outcome.FAILED ? mark.appendTo(error) : JobSpec.storable(error);
       result =
           new Result(

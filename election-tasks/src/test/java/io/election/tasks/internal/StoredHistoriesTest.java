@@ -151,7 +151,11 @@ class StoredHistoriesTest {
   }
 
   private HistoryRecorder recorder(String id, boolean isFrequent) {
-    return new HistoryRecorder(time, isFrequent, (event, delay) -> histories.add(id, event, delay));
+    return new HistoryRecorder(
+        time,
+        isFrequent,
+        (event, delay) -> histories.add(id, event, delay),
+        new RunEvents(() -> id, time, _ -> {}));
   }
 
   private Claim begin(HistoryRecorder job) {
@@ -163,7 +167,7 @@ class StoredHistoriesTest {
   private void run(HistoryRecorder job, Outcome outcome, int millis) {
     begin(job);
     time.pass(Duration.ofMillis(millis));
-    job.ended(null, outcome, "");
+    job.ended(null, outcome, "", null, false);
     time.pass(Duration.ZERO);
   }
 
@@ -203,7 +207,7 @@ class StoredHistoriesTest {
     time.pass(TTL);
     assertThat(store.events()).map(JobHistoryEvent::kind).containsExactly(Kind.ABANDONED);
     runner.hear(new JobEvent.Lost(claim, null, false));
-    runner.ended(null, Outcome.ABANDONED, "");
+    runner.ended(null, Outcome.ABANDONED, "", null, false);
     time.pass(TTL);
     assertThat(store.events()).map(JobHistoryEvent::duration).containsExactly(TTL);
   }

@@ -22,6 +22,7 @@ import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.GuardAnnotation;
+import io.election.framework.internal.JobObservers;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.internal.elections.Candidacy;
 import io.election.framework.jobs.CodeScheduler;
@@ -412,6 +413,8 @@ final class CdiApplication {
       return false;
     }
     try {
+      subscriptions.add(JobObservers.relay(application.jobListeners(), beans, container));
+      beans.createInstance().select(TestKit.Jobs.class).forEach(application::shareEventsWith);
       checkLocks();
       publishEvents("");
       if (found.usesDefault()) {

@@ -28,12 +28,14 @@ import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.JobThreadsKey;
 import io.election.framework.jobs.RealReplicas;
 import io.election.framework.jobs.SchedulerHost;
+import io.election.framework.jobs.StagedEvents;
 import io.election.framework.jobs.StagedFirings;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.JobMetrics;
 import io.election.member.metrics.internal.LockMeters;
+import io.election.tasks.internal.JobListeners;
 import io.election.tasks.internal.JobRecords;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.internal.calls.CallStop;
@@ -43,6 +45,7 @@ import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +76,7 @@ public final class ApplicationElections {
   private final ClientLocks locks;
   private final NameKinds kinds = new NameKinds();
   private final Deliveries deliveries = new Deliveries();
+  private final JobListeners jobListeners = JobListeners.in(this::container);
   private final WeakValues<Election> lasting = new WeakValues<>();
 
   /** Keeps those that stand in annotations. One that only jobs in code have used may be freed. */
@@ -236,6 +240,7 @@ public final class ApplicationElections {
       }
       made = description.get().locks(locks).afterDrain(this::interruptCalls).build();
       made.expectJobs(this::expectsJob);
+      made.shareJobListeners(jobListeners);
       runtime = made;
       start = latestStart;
     }
@@ -398,6 +403,21 @@ public final class ApplicationElections {
     fakeScheduler = fake;
   }
 
+  /** Returns the listeners of all jobs, which need no runtime. */
+  public JobListeners jobListeners() {
+    return jobListeners;
+  }
+
+  /** Lets the listeners of a test's fake and those of the application hear the same events. */
+  public void shareEventsWith(TestKit.Jobs fake) {
+    fake.shareEventsWith(new StagedEvents(jobListeners));
+  }
+
+  /** J31: lets the listeners of jobs finish, in the time that a stop has left. */
+  public void drainJobEvents() {
+    jobListeners.drain(existing().map(ElectionRuntime::drainTimeLeft).orElse(Duration.ZERO));
+  }
+
   private boolean isSteered() {
     return fakeScheduler != null;
   }
@@ -413,6 +433,7 @@ public final class ApplicationElections {
             settings, metrics, this::jobRecords, fences::store, isSteered(), this::realReplicas);
     // Spring's child contexts have their own guards, and may write to one registry.
     jobs.stream().findFirst().ifPresent(guards::shareMetersOf);
+    guards.sendEventsTo(jobListeners);
     jobs.add(guards);
     return guards;
   }
@@ -486,7 +507,11 @@ public final class ApplicationElections {
             this::requireFit);
     schedulers.add(scheduler);
     Optional.ofNullable(fakeScheduler)
-        .ifPresent(fake -> fake.steer(scheduler, new StagedFirings(jobs, admin())::fire));
+        .ifPresent(
+            fake ->
+                fake.steer(
+                    scheduler,
+                    new StagedFirings(jobs, admin(), new StagedEvents(jobListeners))::fire));
     return scheduler;
   }
 
@@ -547,12 +572,14 @@ public final class ApplicationElections {
   /** Stops, but keeps the stages of {@link Election#whenLeader} for the next start. */
   public void suspend() {
     setStopped().ifPresent(ElectionRuntime::suspend);
+    drainJobEvents();
   }
 
   /** See {@link ElectionRuntime#stop}. */
   public void stop() {
     setStopped().ifPresent(ElectionRuntime::stop);
     testEngine.stop();
+    drainJobEvents();
     fences.close();
   }
 

@@ -42,6 +42,7 @@ import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.RepeatedLook;
 import io.election.tasks.internal.GivesWay;
 import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.JobListeners;
 import io.election.tasks.internal.JobRecords;
 import io.election.tasks.internal.work.LeaderCalls;
 import java.lang.System.Logger.Level;
@@ -214,6 +215,11 @@ public final class ElectionRuntime {
     elections.expectsJob = expectsJob;
   }
 
+  /** To be called before the start. */
+  void shareJobListeners(JobListeners listeners) {
+    elections.jobListeners = listeners;
+  }
+
   void rejoin(String name) {
     elections.rejoin(name);
   }
@@ -351,6 +357,7 @@ public final class ElectionRuntime {
       participant = opened;
       // Before any election can lead, or a job would run without its record.
       opened.jobs().filter(driver -> keepsHistory).ifPresent(JobDriver::keepHistory);
+      opened.jobs().ifPresent(driver -> driver.sendEventsTo(elections.jobListeners));
       elections.jobs = opened.jobs();
       elections.attachLocks(opened.elections());
     }
@@ -466,6 +473,11 @@ public final class ElectionRuntime {
   /** Returns how much longer a stop that has begun grants locks at most. */
   public synchronized Duration lockTimeLeft() {
     return drain == null ? Duration.ZERO : drain.lockTimeLeft();
+  }
+
+  /** Returns what the latest stop has left of {@code election.drain-timeout}. */
+  synchronized Duration drainTimeLeft() {
+    return drain == null ? Duration.ZERO : drain.timeLeft(drainTimeout);
   }
 
   /**

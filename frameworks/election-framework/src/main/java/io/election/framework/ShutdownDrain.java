@@ -105,7 +105,13 @@ final class ShutdownDrain {
 
   /** Returns how much longer it grants locks at most. */
   Duration lockTimeLeft() {
-    return Duration.ofNanos(Math.max(0, lockNanos - (System.nanoTime() - sinceNanos)));
+    return timeLeft(Duration.ofNanos(lockNanos));
+  }
+
+  /** Returns what is left of a time that counts from the beginning of the stop. */
+  Duration timeLeft(Duration whole) {
+    Duration left = whole.minusNanos(System.nanoTime() - sinceNanos);
+    return left.isNegative() ? Duration.ZERO : left;
   }
 
   /** Returns whether the second phase is still to come. */

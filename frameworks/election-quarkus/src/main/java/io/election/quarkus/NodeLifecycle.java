@@ -2,6 +2,7 @@ package io.election.quarkus;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.internal.TestKit;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.internal.ObserverEvents;
@@ -50,6 +51,13 @@ class NodeLifecycle {
     this.beans = beans;
     this.nodes = nodes;
     this.application = application;
+  }
+
+  /** Before the scheduler starts, so that the observers hear of the first run. */
+  void publishJobEvents(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE - 1) StartupEvent startup,
+      Instance<TestKit.Jobs> fakes) {
+    beans.publishJobEvents(application, fakes);
   }
 
   /** After the application's own observers of the start: those of the election are ready then. */

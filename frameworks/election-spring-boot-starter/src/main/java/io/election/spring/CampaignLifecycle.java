@@ -21,7 +21,7 @@ import org.springframework.core.ResolvableType;
 
 /**
  * Starts last and stops first, so the application campaigns only while all of it runs. It also
- * publishes the events of the default election.
+ * publishes the events of the default election and of jobs.
  */
 final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
 
@@ -29,6 +29,7 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
   private final @Nullable Election election;
   private final ConfigurableApplicationContext context;
   private @Nullable Registration publishing;
+  private @Nullable Registration publishingRuns;
   private volatile boolean isRunning;
 
   /**
@@ -52,6 +53,9 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
       if (Candidacy.isIdle(election) && listeners.stream().anyMatch(ForeseenWork::readsEvents)) {
         Candidacy.use(election);
       }
+    }
+    if (publishingRuns == null) {
+      publishingRuns = JobEventPublisher.relay(holder.application().jobListeners(), context);
     }
     if (holder.hasNeverStarted()) {
       ScheduledJobs jobs = context.getBean(ScheduledJobs.class);
@@ -125,6 +129,9 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
   public void close() {
     if (publishing != null) {
       publishing.close();
+    }
+    if (publishingRuns != null) {
+      publishingRuns.close();
     }
   }
 }

@@ -71,6 +71,8 @@ final class ReleaseLifecycle
       return false;
     }
     application.stopAllButLocks();
+    // Spring destroys the listeners before the rest of the stop.
+    application.drainJobEvents();
     // A member has finished its stop, and so has a drain that timed out.
     return runtime.keepsLocks() && executors.destroyBefore(NAME, holder.resources());
   }

@@ -2,6 +2,7 @@ package io.election.test;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.JobRunEvent;
 import io.election.api.Leader;
 import io.election.api.NotLeaderException;
 import io.election.api.Partitions;
@@ -52,6 +53,7 @@ public class FakeElections implements Elections, ReenterableElections, TestKit.L
   private final Map<String, FakePartitions> groups = new ConcurrentHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new CopyOnWriteArrayList<>();
   private final Set<String> exclusive = ConcurrentHashMap.newKeySet();
+  private final RunListeners runListeners = new RunListeners();
   private volatile boolean hasOutage;
   private volatile Function<String, Optional<Elections>> engine = name -> Optional.empty();
 
@@ -251,13 +253,29 @@ public class FakeElections implements Elections, ReenterableElections, TestKit.L
       }
       latestRuns.put(id, run);
     }
-    try {
-      run.run(task);
-      return true;
-    } finally {
-      run.loseLease();
-      runningJobs.remove(id);
-    }
+    runListeners.run(
+        run,
+        task,
+        () -> {
+          run.loseLease();
+          runningJobs.remove(id);
+        });
+    return true;
+  }
+
+  /**
+   * The listener hears of each run of {@link #runOnce} before that method returns. If this fake is
+   * a bean, it also hears of the application's other jobs.
+   */
+  @Override
+  public Registration subscribeToJobs(Consumer<? super JobRunEvent> listener) {
+    return runListeners.subscribe(listener);
+  }
+
+  /** Serves the framework layers. A test does not need it. */
+  @Override
+  public void shareEventsWith(TestKit.Audience audience) {
+    runListeners.join(audience);
   }
 
   /**

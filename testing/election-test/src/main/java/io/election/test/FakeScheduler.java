@@ -1,12 +1,15 @@
 package io.election.test;
 
+import io.election.api.JobRunEvent;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderScheduler;
+import io.election.api.Registration;
 import io.election.api.internal.TestKit;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,8 @@ public class FakeScheduler implements LeaderScheduler, TestKit.Scheduler {
 
   private record Application(LeaderScheduler scheduler, Predicate<LeaderCall> fire) {}
 
+  private final RunListeners runListeners = new RunListeners();
+
   // Guarded by this.
   private final Map<String, FakeJob> jobs = new LinkedHashMap<>();
   private @Nullable Application application;
@@ -45,8 +50,9 @@ public class FakeScheduler implements LeaderScheduler, TestKit.Scheduler {
   }
 
   /**
-   * Runs a job, and returns when the run has ended. An exception of the job is passed on. {@link
-   * FakeRun#loseLease} during the run abandons it, so that its fence refuses the commit.
+   * Runs a job, and returns when the run has ended and the listeners have handled its {@link
+   * JobRunEvent}. An exception of the job is passed on. {@link FakeRun#loseLease} during the run
+   * abandons it, so that its fence refuses the commit.
    *
    * @param run names the job by its id, or a method like {@code Billing#sendInvoices}. In an
    *     application, the token is that of the election
@@ -67,8 +73,35 @@ public class FakeScheduler implements LeaderScheduler, TestKit.Scheduler {
     } else if (job == null) {
       throw new IllegalArgumentException("no job is named '" + id + "'; the jobs are " + ids());
     }
-    run.run(job.task());
+    runListeners.run(run, job.task(), () -> {});
     return true;
+  }
+
+  /**
+   * Tells a listener of each run, as {@link io.election.api.Elections#subscribeToJobs} does. No
+   * failure is retried, so {@link io.election.api.JobFailed#willRetry} is false.
+   *
+   * @since 3.0
+   */
+  public Registration subscribeToJobs(Consumer<? super JobRunEvent> listener) {
+    return runListeners.subscribe(listener);
+  }
+
+  /**
+   * Sends an event that a test cannot cause otherwise, such as a miss, and returns when the
+   * listeners have handled it. In an application, its Spring listeners or CDI observers hear it
+   * too.
+   *
+   * @since 3.0
+   */
+  public void send(JobRunEvent event) {
+    runListeners.send(event);
+  }
+
+  /** Serves the framework layers. A test does not need it. */
+  @Override
+  public void shareEventsWith(TestKit.Audience audience) {
+    runListeners.join(audience);
   }
 
   @Override

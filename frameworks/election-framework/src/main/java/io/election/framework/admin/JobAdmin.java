@@ -7,7 +7,6 @@ import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
-import io.election.tasks.internal.HistoryRecorder;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.internal.StoredHistories;
@@ -251,8 +250,7 @@ public final class JobAdmin {
     JobRecord.Claim claim =
         change(id, (record, first) -> JobActions.abandon(record, run, Instant.now())).claim();
     if (claim != null) {
-      // Its replica may be dead.
-      histories().ifPresent(all -> all.add(id, HistoryRecorder.abandoned(claim), Duration.ZERO));
+      driver.ifPresent(own -> own.reportAbandoned(id, claim));
     }
     driver.ifPresent(own -> own.abandoned(id, run));
   }

@@ -119,8 +119,7 @@ public final class ObserverEvents implements Consumer<ElectionEvent> {
     }
   }
 
-  private record Delivery<T>(T event, Annotation qualifier)
-      implements EventContext<T>, EventMetadata {
+  record Delivery<T>(T event, Annotation qualifier) implements EventContext<T>, EventMetadata {
 
     @Override
     public T getEvent() {

@@ -7,6 +7,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.JobMetrics;
+import io.election.tasks.internal.JobListeners;
 import io.election.tasks.internal.JobRecords;
 import io.election.tasks.internal.JobSet;
 import io.election.tasks.internal.JobThreads;
@@ -142,6 +143,11 @@ public final class JobGuards implements AutoCloseable {
 
   static List<String> key(JobSpec job) {
     return List.of(job.election(), job.qualifiedName());
+  }
+
+  /** See {@link JobSet#sendEventsTo}. */
+  public void sendEventsTo(JobListeners listeners) {
+    jobs.sendEventsTo(listeners);
   }
 
   /** Adds its jobs in code to the summed meters of other guards. To be called before any job. */

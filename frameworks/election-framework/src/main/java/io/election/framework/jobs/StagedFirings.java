@@ -35,11 +35,13 @@ public final class StagedFirings {
 
   private final List<JobGuards> guards;
   private final ElectionAdmin admin;
+  private final StagedEvents events;
 
   /** Fires the jobs of these guards, also of those that are added later. */
-  public StagedFirings(List<JobGuards> guards, ElectionAdmin admin) {
+  public StagedFirings(List<JobGuards> guards, ElectionAdmin admin, StagedEvents events) {
     this.guards = guards;
     this.admin = admin;
+    this.events = events;
   }
 
   /** Returns a job that is never due, and is not repeated. */
@@ -101,6 +103,7 @@ public final class StagedFirings {
       Thread.sleep(LOOK_MILLIS);
     }
     await(job, "is not recorded", () -> job.record().map(JobRecord::run).isEmpty());
+    events.awaitListeners();
     return Optional.of(call);
   }
 

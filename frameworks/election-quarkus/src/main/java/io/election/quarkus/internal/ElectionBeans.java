@@ -6,6 +6,7 @@ import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
 import io.election.api.thread.DaemonThreads;
+import io.election.engine.loop.Container;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.NameTemplate;
@@ -17,6 +18,7 @@ import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
 import io.election.framework.internal.FenceRows;
 import io.election.framework.internal.GuardAnnotation;
+import io.election.framework.internal.JobObservers;
 import io.election.framework.internal.elections.UsedElections;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.CronTimer;
@@ -247,6 +249,12 @@ public class ElectionBeans {
   /** Returns the name of an annotation's election, with its expressions expanded. */
   public String name(String written) {
     return isOfExtension(written) ? expanded(written) : written;
+  }
+
+  /** Tells the application's observers and the fakes of a test about the runs of jobs. */
+  public void publishJobEvents(Container container, Iterable<TestKit.Jobs> fakes) {
+    JobObservers.relay(application.jobListeners(), Arc.container().beanManager(), container);
+    fakes.forEach(application::shareEventsWith);
   }
 
   /** Returns whether a test fires the jobs. */

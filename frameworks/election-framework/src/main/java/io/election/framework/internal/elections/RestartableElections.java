@@ -2,6 +2,7 @@ package io.election.framework.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.JobRunEvent;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.KeyedNames;
@@ -17,6 +18,7 @@ import io.election.framework.calls.internal.NameKinds;
 import io.election.framework.calls.internal.NameKinds.Kind;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.JobListeners;
 import io.election.tasks.internal.SingleFiring;
 import io.election.tasks.internal.calls.DirectCall;
 import io.election.tasks.internal.calls.LockRequest;
@@ -55,6 +57,9 @@ public class RestartableElections implements Elections, ReenterableElections {
   /** Runs after a name or a group was entered or left. */
   public volatile Runnable onChange = () -> {};
 
+  /** Those of the application, which outlast each start. */
+  public volatile JobListeners jobListeners;
+
   public final NameKinds kinds;
 
   private final ClientLocks entrance;
@@ -82,6 +87,7 @@ public class RestartableElections implements Elections, ReenterableElections {
     this.entrance = entrance;
     this.kinds = entrance.kinds();
     this.container = container;
+    this.jobListeners = JobListeners.in(() -> container);
   }
 
   /**
@@ -306,6 +312,11 @@ public class RestartableElections implements Elections, ReenterableElections {
       }
     }
     return SingleFiring.run(jobs.orElseThrow(SingleFiring::noStore), id, due, task);
+  }
+
+  @Override
+  public Registration subscribeToJobs(Consumer<? super JobRunEvent> listener) {
+    return jobListeners.subscribe(listener);
   }
 
   @Override

@@ -80,6 +80,7 @@ public final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable 
     if (beans.getBeanNamesForType(TestKit.class, false, false).length > 0) {
       holder.application().fences().serveTest();
       beans.getBeanProvider(TestKit.Scheduler.class).ifUnique(application::steerBy);
+      beans.getBeanProvider(TestKit.Jobs.class).forEach(application::shareEventsWith);
     }
     this.guards = application.jobs(methods.settings(), holder::metrics);
     this.host = new SpringSchedulerHost(beans);
