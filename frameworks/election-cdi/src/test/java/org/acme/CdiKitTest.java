@@ -1,9 +1,11 @@
 package org.acme;
 
+import io.election.api.JobRunEvent;
 import io.election.layers.KitContract;
 import io.election.layers.KitWork;
 import io.election.test.FakeScheduler;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -17,7 +19,11 @@ class CdiKitTest extends KitContract {
   private static SeContainer application;
 
   @ApplicationScoped
-  static class Work extends KitWork {}
+  static class Work extends KitWork {
+    void on(@Observes JobRunEvent event) {
+      hear(event);
+    }
+  }
 
   @Singleton
   static class TestScheduler extends FakeScheduler {}

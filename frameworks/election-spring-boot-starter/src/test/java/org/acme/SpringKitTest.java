@@ -2,6 +2,7 @@ package org.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.JobRunEvent;
 import io.election.api.LeaderOnly;
 import io.election.layers.KitContract;
 import io.election.layers.KitWork;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.annotation.DirtiesContext;
@@ -30,6 +32,11 @@ class SpringKitTest extends KitContract {
   @EnableScheduling
   static class Work extends KitWork {
     static final List<String> SWEEPS = new CopyOnWriteArrayList<>();
+
+    @EventListener
+    void on(JobRunEvent event) {
+      hear(event);
+    }
 
     @Scheduled(fixedRate = 50)
     @LeaderOnly

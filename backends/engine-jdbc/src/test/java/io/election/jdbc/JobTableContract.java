@@ -4,6 +4,8 @@ import static io.election.api.lease.JobStore.NO_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.JobFailed;
+import io.election.api.JobRunEvent;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobHistoryEvent.Kind;
 import io.election.api.lease.JobHistoryStore;
@@ -29,7 +31,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -210,6 +214,34 @@ abstract class JobTableContract extends DatabaseTestBase {
     String ended =
         "SELECT replica FROM election_job WHERE run_id IS NULL AND outcome = 'SUCCEEDED'";
     eventually(() -> column(url, ended).equals(List.of("bob")));
+  }
+
+  @Test
+  void closeWaitsForTheListenerOfAFailedRun() throws Exception {
+    LeasedElections ada = closedLater(JdbcElections.on(pool(url)).name("ada").ttl(PATIENT).open());
+    IllegalStateException failure = new IllegalStateException("no stock");
+    CompletableFuture<Boolean> returned = new CompletableFuture<>();
+    List<JobRunEvent> heard = new CopyOnWriteArrayList<>();
+    ada.subscribeToJobs(
+        event -> {
+          returned.join();
+          heard.add(event);
+        });
+    Runnable failing =
+        () -> {
+          throw failure;
+        };
+
+    assertThatThrownBy(() -> ada.runOnce("billing", DUE, failing)).isSameAs(failure);
+    assertThat(ada.runOnce("billing", DUE.plusMillis(1), () -> {})).isTrue();
+    CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
+        .execute(() -> returned.complete(true));
+    ada.close();
+
+    assertThat(heard).extracting(JobRunEvent::due).containsExactly(DUE, DUE.plusMillis(1));
+    assertThat(heard.getFirst())
+        .isInstanceOfSatisfying(
+            JobFailed.class, run -> assertThat(run.failure()).isSameAs(failure));
   }
 
   @Test

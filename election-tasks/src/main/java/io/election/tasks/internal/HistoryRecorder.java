@@ -222,7 +222,7 @@ public final class HistoryRecorder {
     } else if (call == null) {
       events.abandoned(event);
     } else {
-      events.ended(call, claim, Duration.ofNanos(now - run.nanos()), event.detail(), willRetry);
+      events.ended(call, outcome, event, Duration.ofNanos(now - run.nanos()), willRetry);
     }
   }
 

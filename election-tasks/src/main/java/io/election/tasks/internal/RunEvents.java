@@ -7,7 +7,6 @@ import io.election.api.JobRunEvent;
 import io.election.api.JobSkipped;
 import io.election.api.JobSucceeded;
 import io.election.api.lease.JobHistoryEvent;
-import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
@@ -33,17 +32,22 @@ final class RunEvents {
   }
 
   /** Takes the due time and the attempt from the call, since a test may have described it. */
-  void ended(GuardedCall call, Claim claim, Duration duration, String cause, boolean willRetry) {
+  void ended(
+      GuardedCall call,
+      Outcome outcome,
+      JobHistoryEvent end,
+      Duration duration,
+      boolean willRetry) {
     Instant due = call.due().orElseThrow().truncatedTo(ChronoUnit.MILLIS);
     int attempt = call.attempt();
-    Outcome outcome = call.outcome();
     Instant now = platform.wall();
     listeners.accept(
         switch (outcome) {
           case SUCCEEDED -> new JobSucceeded(id.get(), due, attempt, duration, now);
           case FAILED ->
               new JobFailed(id.get(), due, attempt, duration, failureOf(call), willRetry, now);
-          case ABANDONED -> new JobAbandoned(id.get(), due, attempt, claim.replica(), cause, now);
+          case ABANDONED ->
+              new JobAbandoned(id.get(), due, attempt, end.replica(), end.detail(), now);
         });
   }
 

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.election.api.Elections;
+import io.election.api.JobFailed;
+import io.election.api.JobRunEvent;
+import io.election.api.JobSucceeded;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderScheduler;
 import io.election.api.NotLeaderException;
@@ -24,8 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -451,6 +457,47 @@ public abstract class JobContract {
                 .isThrownBy(() -> job.get().schedule(() -> {}))
                 .withMessageContaining(cause));
     assertThat(scheduler.ids()).doesNotContain("wrong", JobWork.ID);
+  }
+
+  @Test
+  public void subscriberHearsOfEachAttemptOfAJob() throws Exception {
+    IllegalStateException failure = new IllegalStateException("no stock");
+    BlockingQueue<JobRunEvent> heard = new LinkedBlockingQueue<>();
+    LeaderScheduler scheduler = bean(LeaderScheduler.class);
+    try (var _ =
+        bean(Elections.class)
+            .subscribeToJobs(
+                event -> {
+                  if (event.job().endsWith("/heard")) {
+                    heard.add(event);
+                  }
+                })) {
+      scheduler
+          .job("heard")
+          .election("hearing")
+          .fixedDelay(Duration.ofDays(1))
+          .retries(1)
+          .retryDelay(Duration.ofMillis(1))
+          .schedule(
+              () -> {
+                if (LeaderCall.current().attempt() == 1) {
+                  throw failure;
+                }
+              });
+
+      assertThat(heard.poll(1, TimeUnit.MINUTES))
+          .isInstanceOfSatisfying(
+              JobFailed.class,
+              run ->
+                  assertThat(List.of(run.failure(), run.willRetry()))
+                      .containsExactly(failure, true));
+      assertThat(heard.poll(1, TimeUnit.MINUTES))
+          .isInstanceOfSatisfying(
+              JobSucceeded.class, run -> assertThat(run.attempt()).isEqualTo(2));
+    } finally {
+      scheduler.cancel("heard");
+      bean(Elections.class).leave("hearing");
+    }
   }
 
   @Test

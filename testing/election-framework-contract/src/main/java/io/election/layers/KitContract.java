@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.Elections;
+import io.election.api.JobFailed;
+import io.election.api.JobMissed;
+import io.election.api.JobRunEvent;
+import io.election.api.JobSkipped;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderScheduler;
 import io.election.api.LockNames;
@@ -133,6 +138,46 @@ public abstract class KitContract {
 
     assertThat(seen).containsExactly(DUE + " 1 false");
     assertThat(outcome("lost")).isEqualTo(Outcome.ABANDONED);
+  }
+
+  @Test
+  void listenersHaveHeardOfARunWhenItsFiringReturns() {
+    ArithmeticException failure = new ArithmeticException("no money");
+    FakeRun lost = new FakeRun("heard", DUE).withAttempt(3);
+    job("heard")
+        .schedule(
+            () -> {
+              if (LeaderCall.current().attempt() == 2) {
+                throw failure;
+              } else if (LeaderCall.current().attempt() == 3) {
+                lost.loseLease();
+              }
+            });
+    FakeScheduler scheduler = bean(FakeScheduler.class);
+    List<JobRunEvent> subscribed = new CopyOnWriteArrayList<>();
+
+    try (var _ = bean(Elections.class).subscribeToJobs(subscribed::add)) {
+      fire("heard");
+      assertThatThrownBy(() -> scheduler.fire(new FakeRun("heard", DUE).withAttempt(2)))
+          .isSameAs(failure);
+      scheduler.fire(lost);
+      scheduler.send(new JobMissed("heard", DUE, DUE, 1, "it was too late", DUE));
+      scheduler.send(new JobSkipped("heard", DUE, DUE, 1, DUE));
+      bean(Elections.class).runOnce("once heard", DUE, () -> {});
+    }
+
+    assertThat(bean(KitWork.class).heardOf("heard"))
+        .isEqualTo(subscribed)
+        .allMatch(event -> event.due().equals(DUE))
+        .extracting(event -> event.getClass().getSimpleName())
+        .containsExactly(
+            "JobSucceeded", "JobFailed", "JobAbandoned", "JobMissed", "JobSkipped", "JobSucceeded");
+    assertThat(subscribed.get(1))
+        .isInstanceOfSatisfying(
+            JobFailed.class,
+            run ->
+                assertThat(List.of(run.job(), run.attempt(), run.failure()))
+                    .containsExactly(shown("heard").id(), 2, failure));
   }
 
   @Test

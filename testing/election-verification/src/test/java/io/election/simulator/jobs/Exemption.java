@@ -14,6 +14,12 @@ enum Exemption {
    * From Fenced, for a healthy run: a moved job has fenced out an earlier run of its leadership.
    */
   MOVED("its fenced runs of that job fail until it stops leading"),
+  /**
+   * From Heard: the replica was killed, or its stop ran out of time, with the event in its queue.
+   */
+  UNHEARD("loses the events that its listeners have not handled"),
+  /** From Heard: the run has shared its lease with others, and its replica has ended. */
+  SHARED_LEASE("one event stands for all runs that have shared the lease"),
   /** From Paused, for one ttl: the job fires more than once a second. */
   FREQUENT("a pause stops it within a ttl"),
   /** From Accounted, and from Fenced until the next fenced run: {@code runOnce} has no leader. */

@@ -113,6 +113,7 @@ final class JobDisturbances {
         record -> record.run() != null && hangs.test(record),
         record -> {
           JobReplica asked = any(world.replicas);
+          asked.driver.reportAbandoned(record.id(), record.claim());
           asked.process.later(0, () -> asked.driver.abandoned(record.id(), record.run().id()));
           return JobActions.abandon(record, record.run().id(), Instant.ofEpochMilli(world.now));
         });

@@ -133,6 +133,9 @@ final class JobLedger {
 
   void end(JobRun run, Outcome truth) {
     running.remove(run);
+    if (truth != Outcome.SUCCEEDED) {
+      world.listeners.ended(this, run);
+    }
     if (truth == Outcome.SUCCEEDED) {
       successes.add(run.replica.process.millis());
     } else if (truth == Outcome.ABANDONED) {
@@ -142,6 +145,7 @@ final class JobLedger {
 
   void killed(JobRun run) {
     running.remove(run);
+    world.listeners.killed(this, run);
     unfinished(run);
   }
 
@@ -169,8 +173,10 @@ final class JobLedger {
               || replica.process.wall().minus(plan.spec().catchUp()).isAfter(missed.last()),
           "Accounted: a firing is dropped within its window");
       explain(missed.first(), missed.last());
+      world.listeners.missed(this, missed.last());
     } else if (event instanceof JobEvent.MissedUnrecorded missed) {
       explain(missed.due(), missed.due());
+      world.listeners.missed(this, missed.due());
     } else if (event instanceof JobEvent.Skipped skipped) {
       explain(skipped.first(), skipped.last());
     } else if (event instanceof JobEvent.LeftToUnmarked left) {
@@ -302,7 +308,11 @@ final class JobLedger {
             : record.claim().due().toEpochMilli();
     runs.stream()
         .filter(run -> run.due >= kept || running.contains(run))
-        .forEach(run -> run.exemptions.add(Exemption.RESTORED));
+        .forEach(
+            run -> {
+              run.exemptions.add(Exemption.RESTORED);
+              world.listeners.forget(this, run);
+            });
     if (before.run() != null) {
       explainAbandoned(before.claim(), true);
     }

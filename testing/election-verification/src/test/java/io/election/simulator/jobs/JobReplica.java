@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +28,7 @@ final class JobReplica {
   final SimulatedElection election;
   final JobDriver driver;
   final JobSet jobs;
+  final SimulatedListener listener;
   final List<SimulatedTimer> timers = new ArrayList<>();
 
   /** Without records it follows rules J1 to J3 and has no mark, as with the store {@code none}. */
@@ -90,6 +92,9 @@ final class JobReplica {
             new JobSettings(most, most, world.sharesFormerRecords),
             any -> records,
             () -> Optional.of(world.fences));
+    listener = new SimulatedListener(world, process);
+    jobs.sendEventsTo(listener.queue);
+    driver.sendEventsTo(listener.queue);
     jobs.start();
     startedAt = world.now;
     steadySince = world.now;
@@ -195,15 +200,28 @@ final class JobReplica {
 
   private void awaitExit(long deadline) {
     if (!election.holds() && (driver.isIdle() || world.now >= deadline)) {
-      kill();
+      awaitListener(listener.queue.beginDrain(Duration.ofMillis(deadline - world.now)), deadline);
     } else {
       process.later(100, () -> awaitExit(deadline));
+    }
+  }
+
+  private void awaitListener(BooleanSupplier isOver, long deadline) {
+    if (isOver.getAsBoolean()) {
+      // The replica's clock may be fast.
+      world.require(
+          listener.unheard.isEmpty() || world.now + 1_000 >= deadline,
+          "Heard: a stop leaves an event unheard");
+      kill();
+    } else {
+      process.later(100, () -> awaitListener(isOver, deadline));
     }
   }
 
   void kill() {
     process.isDead = true;
     world.replicas.remove(this);
+    listener.unheard.forEach(world.listeners::settle);
     runs().forEach(JobRun::kill);
     world.onExit.accept(this);
   }

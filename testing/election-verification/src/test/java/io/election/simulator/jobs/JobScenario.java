@@ -45,7 +45,10 @@ enum JobScenario {
   RENAMES,
   /** Like FAULTS, with pauses. Each replica has the job in the default or a named election. */
   MOVES,
-  /** Like OPERATORS without hanging runs, for a job that often fails and repeats its failures. */
+  /**
+   * Like OPERATORS without hanging runs, for a job that often fails and repeats its failures. Its
+   * listeners are slow.
+   */
   FAILURES,
   /** Like FAULTS, with pauses, for a job that often fails. Each deployment changes its options. */
   OPTIONS,

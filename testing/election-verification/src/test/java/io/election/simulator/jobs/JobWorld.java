@@ -31,8 +31,12 @@ final class JobWorld {
 
   final CallLedger calls = new CallLedger(this);
   final CallsOfJobs callsOfJobs = new CallsOfJobs(this);
+  final ListenerLedger listeners = new ListenerLedger(this);
   int fullRead = JobDriver.FULL_READ;
   long now;
+
+  /** How long a listener needs for each event. */
+  long listenerTime;
 
   /** How often a scheduler calls each task for one firing. */
   int tenants = 1;

@@ -184,6 +184,7 @@ public final class JobsTrial {
         scenario == JobScenario.FAULTS || scenario == JobScenario.SIBLINGS;
     world.sharesFormerRecords = scenario != JobScenario.NAMESAKES;
     world.tenants = scenario == JobScenario.TENANTS ? 3 : 1;
+    world.listenerTime = scenario == JobScenario.FAILURES ? 700 : 0;
     world.onRun = this::choose;
     // The new process shares the outage of the old one.
     world.onExit = ended -> start(ended.enters).cutUntil = ended.cutUntil;
@@ -226,6 +227,7 @@ public final class JobsTrial {
         });
     world.runUntil(END);
     world.calls.requireNothingLeft();
+    world.listeners.requireHeard();
     if (scenario == JobScenario.DEPLOYMENTS || scenario == JobScenario.ZONES) {
       world.require(
           world.ledger("job").reports.stream()

@@ -53,6 +53,10 @@ final class SimulatedTimer implements JobTimer {
                 () -> replica.election,
                 this,
                 this::hear);
+    if (job != null) {
+      // Without a record, the job keeps this id.
+      replica.world.store.owners.putIfAbsent(job.id(), ledger);
+    }
     JobSchedule schedule = plan.spec().schedule();
     arm(
         schedule.countsFromStart()

@@ -3,6 +3,7 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Exclusive;
+import io.election.api.JobRunEvent;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.layers.KitContract;
@@ -14,6 +15,7 @@ import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.test.QuarkusUnitTest;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.InterceptorBinding;
 import java.lang.annotation.Retention;
@@ -69,6 +71,10 @@ class KitInApplicationTest extends KitContract {
   @Singleton
   static class Work extends KitWork {
     final List<Instant> dueTimes = new CopyOnWriteArrayList<>();
+
+    void on(@ObservesAsync JobRunEvent event) {
+      hear(event);
+    }
 
     @Scheduled(every = "1s")
     @LeaderOnly
