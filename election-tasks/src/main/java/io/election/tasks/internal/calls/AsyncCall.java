@@ -69,12 +69,16 @@ public final class AsyncCall {
       if (!Thread.currentThread().equals(submitter)) {
         awaitTurn();
       }
-      return caller.includePart(
-          () -> {
-            try (CallScope begins = CallScope.enter(this)) {
-              return call.call();
-            }
-          });
+      try {
+        return caller.include(
+            () -> {
+              try (CallScope begins = CallScope.enter(this)) {
+                return call.call();
+              }
+            });
+      } finally {
+        caller.lease.partEnds();
+      }
     } finally {
       queue.remove(this);
     }

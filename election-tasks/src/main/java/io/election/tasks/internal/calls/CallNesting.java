@@ -170,7 +170,7 @@ public final class CallNesting {
 
   private static boolean isPast(GuardedCall call) {
     if (call.lease instanceof HeldKeys) {
-      return call.hasEnded() && call.keys().stream().allMatch(CallNesting::isPast);
+      return call.hasEnded() && call.lease.keys().stream().allMatch(CallNesting::isPast);
     }
     NameHold hold = call.hold();
     return hold != null && !hold.serves(call) && !call.stop.wasCutShort();

@@ -180,7 +180,7 @@ public final class CallStop {
   /** Returns whether the call was stopped, alone or with the call that it is a part of. */
   public boolean isStopped() {
     return call.outermost.stop.isStopped
-        || call.keys().stream().anyMatch(key -> key.stop.isStopped());
+        || call.lease.keys().stream().anyMatch(key -> key.stop.isStopped());
   }
 
   /** Returns whether its later parts are refused, and do not begin anew. */
@@ -208,7 +208,7 @@ public final class CallStop {
       AT_WORK.add(this);
     }
     call.onEnd(this::forgetCancellation);
-    for (GuardedCall key : call.keys()) {
+    for (GuardedCall key : call.lease.keys()) {
       // A stop finds a call of several keys only through these.
       AT_WORK.add(key.stop);
       key.onEnd(key.stop::forgetCancellation);

@@ -58,7 +58,7 @@ public final class ClaimedRun implements CallLease {
     this.usedFences = usedFences;
   }
 
-  /** Begins the call that carries it out. It ends with that call, or on demand with its hold. */
+  /** Begins the call that carries it out. It ends with that call, or with the hold of its lock. */
   public GuardedCall begin(@Nullable Election election, String description) {
     FiringFacts firing = new FiringFacts(this, claim.due());
     GuardedCall call = new GuardedCall(election, description, null, firing, () -> this);
@@ -93,8 +93,9 @@ public final class ClaimedRun implements CallLease {
   }
 
   /** Answers the job's own code, and remembers the answer. */
-  boolean mayWork() {
-    boolean may = admits(true);
+  @Override
+  public boolean mayWork(GuardedCall call) {
+    boolean may = admits(call);
     if (may) {
       toldToStop.remove(Thread.currentThread());
     } else {
@@ -108,14 +109,16 @@ public final class ClaimedRun implements CallLease {
   }
 
   /** The calling thread ends a part of the run. Its next part does not resume this one. */
-  void partEnds() {
+  @Override
+  public void partEnds() {
     if (toldToStop.contains(Thread.currentThread()) || refused.contains(Thread.currentThread())) {
       losePart();
     }
   }
 
   /** An inner call ends after the job's method, which can no longer repeat it if it was refused. */
-  void partEndsLate(@Nullable Throwable failure) {
+  @Override
+  public void partEndsLate(@Nullable Throwable failure) {
     if (wasRefused && CallDenial.refusalIn(failure) != null) {
       losePart();
     }
@@ -127,7 +130,7 @@ public final class ClaimedRun implements CallLease {
 
   /** J5: a claimed firing runs even if a drain has begun. */
   @Override
-  public boolean admits(boolean isInner) {
+  public boolean admits(GuardedCall call) {
     if (!hasLease()) {
       refuse();
       return false;
@@ -150,7 +153,11 @@ public final class ClaimedRun implements CallLease {
    * J16: returns whether the run counts as abandoned, since a run that was told to stop may have
    * done only a part of its work.
    */
-  boolean end(@Nullable Throwable failure) {
+  @Override
+  public boolean endsAbandoned(GuardedCall call, @Nullable Throwable failure) {
+    if (call.isInner()) {
+      return !call.leads();
+    }
     boolean hasStopped = hasLostPart || !toldToStop.isEmpty() || !refused.isEmpty();
     if (hasStopped || (wasRefused && CallDenial.refusalIn(failure) != null)) {
       abandon();
@@ -160,8 +167,7 @@ public final class ClaimedRun implements CallLease {
   }
 
   @Override
-  public Fence raise(
-      GuardedCall call, FenceStore store, @Nullable String election, @Nullable String lock)
+  public Fence raise(GuardedCall call, FenceStore store, @Nullable String election)
       throws SQLException {
     usedFences.accept(store);
     Fence own;
@@ -173,7 +179,7 @@ public final class ClaimedRun implements CallLease {
     }
     try {
       // This also stops a predecessor's direct calls, and its firings without a record.
-      String row = election != null ? election : lock;
+      String row = election != null ? election : call.lockName();
       Fence ofName = row == null ? null : store.raise(row, claim.token(), this::hasLease);
       return new RunFence(this, own, election == null ? null : ofName);
     } catch (NotLeaderException superseded) {

@@ -23,10 +23,6 @@ final class FiringFacts {
     this.due = due;
   }
 
-  static FiringFacts ofDirectCall() {
-    return new FiringFacts(null, null);
-  }
-
   void describeAs(LeaderCall described) {
     fake = described;
     if (run != null) {
@@ -35,8 +31,8 @@ final class FiringFacts {
   }
 
   /** A direct call shows the test's run that the calling thread is in. */
-  void adoptFake() {
-    if (due == null) {
+  void adoptFake(GuardedCall entering) {
+    if (due == null && !entering.isInner()) {
       LeaderCall.find().filter(call -> !(call instanceof GuardedCall)).ifPresent(this::describeAs);
     }
   }

@@ -8,7 +8,6 @@ import io.election.api.Leadership;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
-import io.election.api.internal.KeyedNames;
 import io.election.api.internal.results.LateResults;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.thread.CallScope;
@@ -20,7 +19,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +54,7 @@ public final class GuardedCall extends DrainHold
   final @Nullable Election election;
 
   final CallLease lease;
+  final FiringFacts firing;
   final CallStop stop = new CallStop(this);
 
   /** The first call of its election that it is a part of; itself unless it is an inner call. */
@@ -74,7 +73,6 @@ public final class GuardedCall extends DrainHold
 
   volatile List<Object> arguments = List.of();
 
-  private final FiringFacts firing;
   private final boolean leads;
   private volatile @Nullable NameHold hold;
   private volatile @Nullable Throwable failure;
@@ -99,11 +97,7 @@ public final class GuardedCall extends DrainHold
       awaitedBy.add(this);
     }
     this.lease = leased.get();
-    // An election that the application implements or fakes decides about each call itself.
-    this.leads =
-        (election != null && awaitedBy == null && !(lease instanceof CallLease.OfDelivery))
-            ? election.isLeader()
-            : lease.admits(around != null);
+    this.leads = lease.letsBegin(this);
   }
 
   /**
@@ -125,7 +119,7 @@ public final class GuardedCall extends DrainHold
       @Nullable GuardedCall outer,
       Supplier<CallLease> leased) {
     GuardedCall call =
-        new GuardedCall(election, description, null, FiringFacts.ofDirectCall(), leased);
+        new GuardedCall(election, description, null, new FiringFacts(null, null), leased);
     call.outer = outer;
     return call;
   }
@@ -191,14 +185,14 @@ public final class GuardedCall extends DrainHold
     return hold;
   }
 
-  /** Returns whether it holds a name on demand, or has held one. */
-  public boolean holdsName() {
-    return hold != null || lease instanceof HeldKeys;
+  @Nullable String lockName() {
+    NameHold held = hold;
+    return held == null ? null : held.lock.name;
   }
 
-  /** Returns the call of each key if it has several, and else none. */
-  List<GuardedCall> keys() {
-    return lease instanceof HeldKeys several ? several.keys() : List.of();
+  /** Returns whether it holds a lock, or has held one. */
+  public boolean holdsName() {
+    return hold != null || holdsKey();
   }
 
   /** Notes that it has the turn of a job's method (rule J23). To be called before it runs. */
@@ -284,24 +278,10 @@ public final class GuardedCall extends DrainHold
 
   @Override
   public CompletionStage<?> holdUntil(CompletionStage<?> stage) {
-    GuardedCall rest = beginRest();
+    GuardedCall rest = lease.beginRest(this);
     return rest == null
         ? stage
         : rest.<CompletionStage<?>, RuntimeException>endAfter(() -> stage, true);
-  }
-
-  private @Nullable GuardedCall beginRest() {
-    if (lease instanceof HeldKeys several) {
-      return several.inner(description, GuardedCall::beginRest);
-    }
-    NameHold held = hold;
-    return held == null ? null : held.inner(this, Objects.requireNonNull(election), description);
-  }
-
-  void adoptFake() {
-    if (!isInner()) {
-      firing.adoptFake();
-    }
   }
 
   /** Runs the part of the call that belongs to the calling thread. The call goes on afterwards. */
@@ -310,10 +290,10 @@ public final class GuardedCall extends DrainHold
       // A run begins on the driver's thread, and runOnce may stand inside another call.
       outer = CallNesting.findInThisThread(call -> !call.equals(this)).orElse(null);
     }
-    adoptFake();
+    firing.adoptFake(this);
     Supplier<Registration> step = beforeBody.getAndSet(null);
     try (Registration marked = identity().map(RunIdentity::enter).orElse(() -> {});
-        Registration inKeys = lease instanceof HeldKeys several ? several.enter() : () -> {};
+        Registration inKeys = lease.enter();
         Registration stoppable = stop.enter();
         CallScope scope = CallScope.enter(this);
         Registration afterBody = step == null ? () -> {} : step.get()) {
@@ -337,30 +317,17 @@ public final class GuardedCall extends DrainHold
     }
   }
 
-  /** Runs a part that its caller has handed to an executor, and that nobody repeats (rule J16). */
-  public <T extends @Nullable Object> T includePart(Callable<T> part) throws Exception {
-    try {
-      return include(part);
-    } finally {
-      if (lease instanceof ClaimedRun run) {
-        run.partEnds();
-      }
-    }
-  }
-
   // The view of the application's code
 
   @Override
   public boolean mayWork() {
-    return lease instanceof ClaimedRun run
-        ? run.mayWork()
-        : lease.covers(this) && firing.keepsLease();
+    return lease.mayWork(this);
   }
 
   @Override
   public void interruptOnLoss() {
     stop.interruptOnLoss();
-    keys().forEach(GuardedCall::interruptOnLoss);
+    lease.keys().forEach(GuardedCall::interruptOnLoss);
   }
 
   @Override
@@ -370,14 +337,12 @@ public final class GuardedCall extends DrainHold
 
   @Override
   public Fence raise(FenceStore store, @Nullable String row) throws SQLException {
-    NameHold held = hold;
-    return lease.raise(this, store, row, held == null ? null : held.lock.name);
+    return lease.raise(this, store, row);
   }
 
   /** Returns whether it holds the lock of a key, or several. */
   public boolean holdsKey() {
-    NameHold held = hold;
-    return lease instanceof HeldKeys || (held != null && KeyedNames.isKey(held.lock.name));
+    return lease.holdsKey(this);
   }
 
   /** Returns how long its lease lasts; zero if that is unknown, and empty if it has none. */
@@ -449,17 +414,15 @@ public final class GuardedCall extends DrainHold
     if (thrown != null) {
       failure = thrown;
     }
-    if (lease instanceof ClaimedRun run && outermost.hasEnded()) {
-      run.partEndsLate(thrown);
+    if (outermost.hasEnded()) {
+      lease.partEndsLate(thrown);
     }
     arguments = List.of();
     if (hold == null) {
       outcome();
     }
     end.complete(null);
-    if (lease instanceof HeldKeys several) {
-      several.end();
-    }
+    lease.callEnded();
   }
 
   /**
@@ -468,10 +431,7 @@ public final class GuardedCall extends DrainHold
    */
   public CompletableFuture<Void> finish(@Nullable Throwable thrown) {
     end(thrown);
-    if (lease instanceof HeldKeys several) {
-      return DirectCall.afterReleases(several.holds());
-    }
-    return DirectCall.afterRelease(hold);
+    return lease.afterRelease(this);
   }
 
   /** Runs an action when the call has ended. */
@@ -480,7 +440,7 @@ public final class GuardedCall extends DrainHold
     end.thenRun(action);
   }
 
-  /** Runs an action when the call has ended, and on demand its hold too. */
+  /** Runs an action when the call has ended, and the hold of its lock too. */
   @SuppressWarnings("FutureReturnValueIgnored") // The actions do not fail.
   public void onOver(Runnable action) {
     NameHold held = hold;
@@ -492,7 +452,7 @@ public final class GuardedCall extends DrainHold
     return end.isDone();
   }
 
-  /** Returns whether it has ended, and on demand each inner call too. */
+  /** Returns whether it has ended, and under a lock each inner call too. */
   public boolean isOver() {
     NameHold held = hold;
     return hasEnded() && (held == null || !held.hasWorkOf(this));
@@ -502,8 +462,7 @@ public final class GuardedCall extends DrainHold
   public Outcome outcome() {
     Outcome known = outcome;
     if (known == null) {
-      boolean isAbandoned =
-          (lease instanceof ClaimedRun run && !isInner()) ? run.end(failure) : !leads;
+      boolean isAbandoned = lease.endsAbandoned(this, failure);
       known =
           isAbandoned ? Outcome.ABANDONED : failure != null ? Outcome.FAILED : Outcome.SUCCEEDED;
       outcome = known;

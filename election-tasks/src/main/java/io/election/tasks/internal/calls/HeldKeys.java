@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +66,19 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
     return join(inner, description, null);
   }
 
-  /** Puts the calling thread into the call of each key, until the result is closed. */
-  Registration enter() {
-    keys.forEach(GuardedCall::adoptFake);
+  @Override
+  public boolean holdsKey(GuardedCall call) {
+    return true;
+  }
+
+  @Override
+  public @Nullable GuardedCall beginRest(GuardedCall call) {
+    return inner(call.description, key -> key.lease.beginRest(key));
+  }
+
+  @Override
+  public Registration enter() {
+    keys.forEach(key -> key.firing.adoptFake(key));
     Deque<Registration> entered = new ArrayDeque<>();
     for (GuardedCall key : keys) {
       entered.push(key.stop.enter());
@@ -77,8 +88,14 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
   }
 
   /** Ends the first key last, so that the call which gets it finds the others free. */
-  void end() {
+  @Override
+  public void callEnded() {
     WakeUps.after(() -> keys.reversed().forEach(GuardedCall::end));
+  }
+
+  @Override
+  public CompletableFuture<Void> afterRelease(GuardedCall call) {
+    return DirectCall.afterReleases(holds());
   }
 
   List<NameHold> holds() {
@@ -86,13 +103,8 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
   }
 
   @Override
-  public boolean admits(boolean isInner) {
-    return keys.stream().allMatch(key -> key.lease.covers(key));
-  }
-
-  @Override
   public boolean covers(GuardedCall call) {
-    return admits(true);
+    return keys.stream().allMatch(key -> key.lease.covers(key));
   }
 
   /** The token of one key would pass the fence of another. */
@@ -111,8 +123,7 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
   }
 
   @Override
-  public Fence raise(
-      GuardedCall call, FenceStore store, @Nullable String election, @Nullable String lock)
+  public Fence raise(GuardedCall call, FenceStore store, @Nullable String election)
       throws SQLException {
     List<KeyFence> fences = KeyFence.raiseAll(keys, store);
     // Y2: a lease may have ended while the later rows were raised.
