@@ -4,6 +4,7 @@ import io.election.api.lease.JobRecord.Outcome;
 import io.election.tasks.internal.calls.ClaimedRun;
 import io.election.tasks.internal.calls.FailureText;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobRequest;
@@ -144,7 +145,8 @@ public final class Firing {
     } else if (event instanceof JobEvent.StartedUnrecorded started
         && started.request().equals(request)) {
       begin(
-          GuardedCall.ofFiring(Objects.requireNonNull(job.election()), description, started.due()));
+          GuardedCalls.ofFiring(
+              Objects.requireNonNull(job.election()), description, started.due()));
     } else if (event instanceof JobEvent.Refused refused && refused.request().equals(request)) {
       answer.complete(Optional.empty());
     }

@@ -3,6 +3,7 @@ package io.election.tasks.internal;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.log.QueuedLogger;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.schedule.CallTurn;
 import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.MethodLock;
@@ -111,7 +112,7 @@ final class MethodCalls {
     // J13: the calls of work that has begun go on during a drain.
     if (entry.hasWaited
         && (entry.call.isInner() ? entry.call.leaseLeft().isEmpty() : !asked.leads())) {
-      return GuardedCall.refused(
+      return GuardedCalls.refused(
           entry.description,
           "this replica has stopped leading while the call waited for its job",
           entry.call.isInner() ? Reason.LEASE_LOST : Reason.FOLLOWER);
@@ -123,12 +124,12 @@ final class MethodCalls {
       case BUSY ->
           entry.isOfTest
               ? runBeside(entry)
-              : GuardedCall.refused(
+              : GuardedCalls.refused(
                   entry.description,
                   "it is a job, and a run or another call of it has not ended; to work beside the job, call an unscheduled method with the same body",
                   Reason.BUSY);
       case UNREAD ->
-          GuardedCall.refused(
+          GuardedCalls.refused(
               entry.description,
               "it is a job, and its record cannot be read, so it may be running on the former leader; repair the job store, or call an unscheduled method with the same body",
               Reason.OUTAGE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.NotLeaderException.Reason;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,7 @@ class RunAgesTest {
   @Test
   void warningShowsWhereTheRunHangs() throws InterruptedException {
     RunAges ages = new RunAges(new Platform());
-    GuardedCall call = GuardedCall.refused("export", "it needs no lease here", Reason.UNKNOWN);
+    GuardedCall call = GuardedCalls.refused("export", "it needs no lease here", Reason.UNKNOWN);
     ages.add(call, null);
     Thread runner =
         Thread.ofVirtual()

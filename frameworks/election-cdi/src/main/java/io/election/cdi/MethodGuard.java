@@ -8,6 +8,7 @@ import io.election.framework.jobs.UnrecordedCalls;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.internal.RepeatedFiring;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.internal.calls.NameLock;
 import io.election.tasks.schedule.JobSchedule;
 import jakarta.interceptor.InvocationContext;
@@ -145,7 +146,7 @@ final class MethodGuard {
   private @Nullable Object callDirectly(InvocationContext context) throws Exception {
     if (isEjb && !(method instanceof LockGuard)) {
       CompletionStage<Void> transaction = transaction();
-      GuardedCall hold = GuardedCall.begin(election, method.description());
+      GuardedCall hold = GuardedCalls.begin(election, method.description());
       transaction.whenComplete((committed, failure) -> hold.end());
     }
     // Payara passes null for an EJB's method without parameters.
@@ -177,7 +178,7 @@ final class MethodGuard {
     // O13: such a retry would take no lock.
     Optional<GuardedCall> call =
         !job.equals(other) && !NameLock.isExclusive(election) && job.mayRetry(due)
-            ? Optional.of(GuardedCall.ofFiring(election, method.description(), due))
+            ? Optional.of(GuardedCalls.ofFiring(election, method.description(), due))
             : job.claim(due, EjbTimers.next(timer).orElse(null), method);
     call.ifPresent(begun -> job.timeoutRuns(due, begun));
     expectFurtherCalls(context, job, call, true);
@@ -206,7 +207,7 @@ final class MethodGuard {
    */
   private void expectFurtherCalls(
       InvocationContext first, ServerJob job, Optional<GuardedCall> claimed, boolean isTimeout) {
-    GuardedCall.start(
+    GuardedCalls.start(
         claimed,
         () -> first.getContextData().put(FURTHER_CALL, furtherCalls(job, claimed, isTimeout)));
   }

@@ -14,6 +14,7 @@ import io.election.fixtures.servers.Ports;
 import io.election.framework.calls.internal.GuardedMethod;
 import io.election.member.keys.KeySource;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -184,7 +185,7 @@ class CallLeaseTest {
 
     assertThatThrownBy(
             () ->
-                GuardedCall.ofDelivery(election, "listener", null)
+                GuardedCalls.ofDelivery(election, "listener", null)
                     .proceed(() -> other.call(Guards.NO_ARGUMENTS, () -> "ran")))
         .isInstanceOf(NotLeaderException.class);
   }

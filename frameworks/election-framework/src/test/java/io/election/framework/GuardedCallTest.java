@@ -15,6 +15,7 @@ import io.election.framework.internal.elections.RestartableElections;
 import io.election.member.keys.KeySource;
 import io.election.tasks.internal.calls.CallNesting;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import java.time.Duration;
@@ -169,7 +170,7 @@ class GuardedCallTest {
           }
         };
 
-    assertThat(GuardedCall.begin(stub, "a call").leads()).isTrue();
+    assertThat(GuardedCalls.begin(stub, "a call").leads()).isTrue();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.election.api.LeadershipAcquired;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.fixtures.Awaiting;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class OwnHandOverTest {
   @Test
   void callThatWaitsForItIsNotWaitedFor() {
     try (RunningNode node = RunningNode.leader()) {
-      GuardedCall call = GuardedCall.begin(node.election(), "a call");
+      GuardedCall call = GuardedCalls.begin(node.election(), "a call");
       CompletableFuture.supplyAsync(
           () -> {
             try {

@@ -81,7 +81,7 @@ public final class CallNesting {
   public static GuardedCall beginBody(GuardedCall call) {
     GuardedCall body = beginInside(call);
     if (body == null) {
-      return GuardedCall.refused(
+      return GuardedCalls.refused(
           call.description,
           "its call has ended before its body began; if an interceptor has ended it, put that on a caller in another bean",
           Reason.LEASE_LOST);
@@ -99,7 +99,7 @@ public final class CallNesting {
       return inner;
     }
     inner.end();
-    return GuardedCall.refused(
+    return GuardedCalls.refused(
         call.description, "it has lost one of its keys before its body began", Reason.LEASE_LOST);
   }
 

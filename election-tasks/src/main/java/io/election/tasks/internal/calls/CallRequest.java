@@ -99,12 +99,13 @@ final class CallRequest {
   }
 
   GuardedCall begun(CallLease lease) {
-    return GuardedCall.direct(election, description, outer, () -> lease);
+    return GuardedCalls.direct(election, description, outer, () -> lease);
   }
 
   /** O6: the work around a call must not take a skip for a result. */
   GuardedCall denied(CallDenial denial) {
-    return GuardedCall.direct(null, description, null, () -> new CallLease.None(denial, hasCaller));
+    return GuardedCalls.direct(
+        null, description, null, () -> new CallLease.None(denial, hasCaller));
   }
 
   /** Gives the request up, and returns its answer if that has come first. */

@@ -40,7 +40,7 @@ record HeldKeys(List<GuardedCall> keys) implements CallLease {
     }
     HeldKeys lease = new HeldKeys(List.copyOf(keys));
     GuardedCall outer = keys.isEmpty() ? around : keys.get(keys.size() - 1);
-    GuardedCall call = GuardedCall.direct(null, description, outer, () -> lease);
+    GuardedCall call = GuardedCalls.direct(null, description, outer, () -> lease);
     call.forbidInnerSkips();
     keys.forEach(key -> key.stop.whole = call);
     return call;

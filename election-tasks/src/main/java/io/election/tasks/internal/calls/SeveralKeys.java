@@ -156,7 +156,7 @@ public final class SeveralKeys implements LockRequest {
     GuardedCall call = HeldKeys.join(taken, description, CallNesting.innermost());
     if (!call.leads()) {
       String cause = "the lease of one of its keys has ended before it had the others";
-      return measured(GuardedCall.refused(description, cause, Reason.LEASE_LOST));
+      return measured(GuardedCalls.refused(description, cause, Reason.LEASE_LOST));
     }
     // The meters count one call, whose hold is that of its first own key.
     taken.stream()
@@ -256,7 +256,7 @@ public final class SeveralKeys implements LockRequest {
         !waiter.endsWithin(place.enter(), patienceNanos());
         seen = place.answers()) {
       if (Thread.currentThread().isInterrupted()) {
-        return GuardedCall.refused(description, "its thread was interrupted", Reason.STOPPING);
+        return GuardedCalls.refused(description, "its thread was interrupted", Reason.STOPPING);
       } else if (wait != null || seen == place.answers()) {
         String cause =
             "it has waited too long behind other calls of several keys"
@@ -264,7 +264,7 @@ public final class SeveralKeys implements LockRequest {
                     .flatMap(lock -> lock.campaign.trouble())
                     .map(trouble -> ", and the server fails: " + trouble)
                     .orElse("");
-        return GuardedCall.refused(description, cause, Reason.OUTAGE);
+        return GuardedCalls.refused(description, cause, Reason.OUTAGE);
       }
     }
     return null;

@@ -16,6 +16,17 @@ public class DrainHold {
     this.awaitedBy = awaitedBy;
   }
 
+  /** Runs an action when it has ended. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The actions do not fail.
+  public final void onEnd(Runnable action) {
+    end.thenRun(action);
+  }
+
+  /** Returns whether it has ended. */
+  public final boolean hasEnded() {
+    return end.isDone();
+  }
+
   /** Reacts if its lease has ended first, and returns whether nothing is left to watch. */
   protected boolean checkLease() {
     return true;
@@ -43,7 +54,7 @@ public class DrainHold {
 
   /** Makes later drains wait again, unless this has ended. */
   final synchronized void holdAgain() {
-    if (!end.isDone() && released.isDone()) {
+    if (!hasEnded() && released.isDone()) {
       released = new CompletableFuture<>();
     }
   }

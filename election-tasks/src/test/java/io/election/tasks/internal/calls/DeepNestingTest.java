@@ -89,7 +89,7 @@ class DeepNestingTest {
                 HeldKeys.join(
                     names.stream().map(DeepNestingTest::begin).toList(), "the set", first));
     assertThat(set.proceed(CallNesting::isInJob)).isFalse();
-    GuardedCall run = GuardedCall.ofFiring(new CountingName(), "the job", Instant.EPOCH);
+    GuardedCall run = GuardedCalls.ofFiring(new CountingName(), "the job", Instant.EPOCH);
 
     assertThat(run.execute(() -> first.execute(() -> set.execute(CallNesting::isInJob)))).isTrue();
   }

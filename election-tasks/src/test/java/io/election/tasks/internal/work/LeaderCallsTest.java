@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.Election;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +65,7 @@ class LeaderCallsTest {
   @Test
   void callThatGoesOnAfterItsWaitForAHandOverIsWaitedFor() throws Exception {
     LeaderCalls calls = new LeaderCalls();
-    GuardedCall call = GuardedCall.begin(follower(calls), "a call");
+    GuardedCall call = GuardedCalls.begin(follower(calls), "a call");
     CompletableFuture<Void> meanwhile = calls.ended();
 
     call.proceed(LeaderCallsTest::waitForHandOverInVain);
@@ -77,7 +78,7 @@ class LeaderCallsTest {
   @Test
   void callOfANamedElectionIsWaitedForWhileItWaitsForTheNode() throws Exception {
     LeaderCalls calls = new LeaderCalls(false);
-    GuardedCall call = GuardedCall.begin(follower(calls), "a call");
+    GuardedCall call = GuardedCalls.begin(follower(calls), "a call");
     CompletableFuture<Void> meanwhile = calls.ended();
 
     call.proceed(LeaderCallsTest::waitForHandOverInVain);
@@ -93,7 +94,7 @@ class LeaderCallsTest {
   @Test
   void callIsWaitedForWhoseThreadWaitsAfterIt() throws Exception {
     LeaderCalls calls = new LeaderCalls();
-    GuardedCall call = GuardedCall.begin(follower(calls), "a call");
+    GuardedCall call = GuardedCalls.begin(follower(calls), "a call");
     call.proceed(() -> "it goes on elsewhere");
 
     HeldUp<String> another = new HeldUp<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.schedule.JobSpec;
 import java.sql.SQLException;
 import java.util.List;
@@ -42,7 +43,7 @@ class AbandonedRunTest extends JobStage {
 
   private void fencedCallOf(JobReplica successor) {
     await(successor.election::isLeader);
-    GuardedCall call = GuardedCall.begin(successor.election, "deposit");
+    GuardedCall call = GuardedCalls.begin(successor.election, "deposit");
     assertThatCode(() -> call.raise(world.fences, "shop")).doesNotThrowAnyException();
     call.end();
   }

@@ -6,6 +6,7 @@ import io.election.api.NotLeaderException.Reason;
 import io.election.api.thread.CallScope;
 import io.election.simulator.jobs.CallsOfJobs.Call;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,7 @@ class CallOfJobTest extends JobStage {
   private static CompletableFuture<GuardedCall> callInside(
       GuardedCall around, JobReplica replica, int timer) {
     try (CallScope scope = CallScope.enter(around)) {
-      GuardedCall call = GuardedCall.begin(replica.election, "inner");
+      GuardedCall call = GuardedCalls.begin(replica.election, "inner");
       return replica
           .timers
           .get(timer)

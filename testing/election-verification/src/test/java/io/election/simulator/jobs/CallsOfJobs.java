@@ -3,6 +3,7 @@ package io.election.simulator.jobs;
 import io.election.api.NotLeaderException.Reason;
 import io.election.tasks.internal.calls.CallDenial;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +45,7 @@ final class CallsOfJobs {
   @SuppressWarnings("FutureReturnValueIgnored") // The bound misses an answer that fails.
   Call call(JobReplica replica, long length) {
     Call made = new Call(replica);
-    GuardedCall call = GuardedCall.begin(replica.election, "job");
+    GuardedCall call = GuardedCalls.begin(replica.election, "job");
     if (!call.leads()) {
       call.end();
       made.answer = call;

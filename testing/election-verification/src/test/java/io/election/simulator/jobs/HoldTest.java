@@ -13,6 +13,7 @@ import io.election.simulator.jobs.CallPlan.Inside;
 import io.election.tasks.internal.calls.CallDenial;
 import io.election.tasks.internal.calls.DirectCall;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -208,7 +209,7 @@ class HoldTest extends JobStage {
   void callInsideAJobWaitsFiveMinutesEvenIfItAllowsASkip() {
     answered(onDemand(), CallPlan.plain(HOUR));
     JobReplica other = onDemand();
-    GuardedCall job = GuardedCall.ofFiring(onDemand().election, "the job", Instant.EPOCH);
+    GuardedCall job = GuardedCalls.ofFiring(onDemand().election, "the job", Instant.EPOCH);
 
     try (CallScope inside = CallScope.enter(job)) {
       assertThat(millisUntilBusy(other)).isBetween(5 * MINUTE, 5 * MINUTE + 250);

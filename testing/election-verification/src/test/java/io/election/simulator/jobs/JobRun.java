@@ -6,6 +6,7 @@ import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.thread.CallScope;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.RunLease;
 import java.sql.SQLException;
@@ -150,7 +151,7 @@ final class JobRun {
 
   private boolean innerCallRuns() {
     try (CallScope scope = CallScope.enter(working)) {
-      GuardedCall inner = GuardedCall.begin(replica.election, "inner");
+      GuardedCall inner = GuardedCalls.begin(replica.election, "inner");
       inner.end();
       return inner.leads();
     }

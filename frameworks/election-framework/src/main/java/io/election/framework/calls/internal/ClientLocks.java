@@ -9,7 +9,7 @@ import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.internal.LockMeters;
 import io.election.tasks.internal.calls.DirectCall;
-import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.internal.calls.LockRequest;
 import io.election.tasks.internal.calls.SetQueue;
 import java.time.Duration;
@@ -139,6 +139,6 @@ public final class ClientLocks implements Locks {
 
   private LockRequest refuse(String name, String description, String cause, Reason reason) {
     meters.waited(name, reason, 0);
-    return new LockRequest.Refused(GuardedCall.refused(description, cause, reason));
+    return new LockRequest.Refused(GuardedCalls.refused(description, cause, reason));
   }
 }

@@ -7,6 +7,7 @@ import io.election.tasks.internal.calls.CallDenial;
 import io.election.tasks.internal.calls.CallNesting;
 import io.election.tasks.internal.calls.DirectCall;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,7 +90,7 @@ public final class JobTurns {
     private GuardedCall withReasonOfStop(GuardedCall decided) {
       return CallDenial.of(decided).filter(denial -> denial.reason() == Reason.FOLLOWER).isPresent()
               && locks.absence().equals(Optional.of(Reason.STOPPING))
-          ? GuardedCall.refused(description, "this replica is stopping", Reason.STOPPING)
+          ? GuardedCalls.refused(description, "this replica is stopping", Reason.STOPPING)
           : decided;
     }
 
@@ -116,7 +117,7 @@ public final class JobTurns {
 
     private GuardedCall giveUp(String cause, Reason reason) {
       call.end();
-      return GuardedCall.refused(description, cause, reason);
+      return GuardedCalls.refused(description, cause, reason);
     }
 
     /** Completes in the caller's context. A cancellation ends the call. */

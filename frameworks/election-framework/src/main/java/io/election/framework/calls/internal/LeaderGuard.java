@@ -11,6 +11,7 @@ import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.internal.calls.CallDenial;
 import io.election.tasks.internal.calls.DirectCall;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.internal.work.LeaderCalls;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -162,7 +163,7 @@ public final class LeaderGuard extends GuardedMethod {
   }
 
   private GuardedCall begin() {
-    GuardedCall call = GuardedCall.begin(election, description);
+    GuardedCall call = GuardedCalls.begin(election, description);
     if (!call.leads() && isSkipped && CallDenial.skips(call) && remedyOfDrop().isEmpty()) {
       logSkip();
     }

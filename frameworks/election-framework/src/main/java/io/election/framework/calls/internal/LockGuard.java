@@ -11,6 +11,7 @@ import io.election.tasks.internal.calls.AsyncCall;
 import io.election.tasks.internal.calls.CallDenial;
 import io.election.tasks.internal.calls.CallNesting;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.internal.calls.LockRequest;
 import io.election.tasks.internal.calls.NameLock;
 import io.election.tasks.internal.calls.SeveralKeys;
@@ -113,7 +114,7 @@ public final class LockGuard extends GuardedMethod {
       GuardedCall call = asked.await().given(arguments);
       boolean isBusy = CallDenial.of(call).filter(CallDenial::isBusy).isPresent();
       if (call.leads()
-          ? !GuardedCall.start(Optional.of(call), claim::win)
+          ? !GuardedCalls.start(Optional.of(call), claim::win)
           : isBusy && claim.isTakenElsewhere()) {
         return call.endAfter(this::skipped, false);
       } else if (isBusy && furtherWait != null) {

@@ -9,7 +9,7 @@ import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
 import io.election.framework.calls.internal.Locks;
 import io.election.framework.calls.internal.NameKinds;
-import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.internal.calls.LockRequest;
 import io.election.tasks.internal.calls.SetQueue;
 import java.time.Duration;
@@ -88,14 +88,14 @@ public final class FakeLocks implements Locks {
     }
     if (hasOutage.getAsBoolean()) {
       return new LockRequest.Refused(
-          GuardedCall.refused(description, "the test has begun an outage", Reason.OUTAGE));
+          GuardedCalls.refused(description, "the test has begun an outage", Reason.OUTAGE));
     }
     Optional<Leader> holder =
         KeyedNames.isKey(name)
             ? holderOfKey.apply(name)
             : Optional.ofNullable(names.get(name)).flatMap(SteeredLock::leader);
     return new LockRequest.Refused(
-        GuardedCall.busy(
+        GuardedCalls.busy(
             description,
             "the test has given " + name + " to another replica",
             holder.orElse(null)));

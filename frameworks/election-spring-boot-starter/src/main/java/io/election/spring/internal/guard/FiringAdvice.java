@@ -13,6 +13,7 @@ import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.internal.calls.AsyncCall;
 import io.election.tasks.internal.calls.CallNesting;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -248,7 +249,7 @@ public final class FiringAdvice implements MethodInterceptor {
       return LeaderOnlyAdvisor.proceed(call);
     }
     Optional<GuardedCall> run = claimer.claim(guard);
-    GuardedCall.start(
+    GuardedCalls.start(
         run,
         GuardedCall.Work.of(
             () -> {

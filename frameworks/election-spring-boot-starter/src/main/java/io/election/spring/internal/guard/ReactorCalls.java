@@ -5,6 +5,7 @@ import io.election.framework.calls.internal.GuardedMethod;
 import io.election.framework.calls.internal.SubscribedCall;
 import io.election.spring.internal.transactions.ReactiveTransaction;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -88,7 +89,7 @@ final class ReactorCalls {
                 return claimer == null ? Flux.<Object>from(work) : Flux.empty();
               }
               Object observed = context.getOrDefault(RunObservations.REACTOR_KEY, null);
-              return GuardedCall.start(
+              return GuardedCalls.start(
                   Optional.of(run),
                   () -> {
                     RunObservations.name(run, observed);

@@ -11,6 +11,7 @@ import io.election.api.thread.DaemonThreads;
 import io.election.tasks.internal.GivesWay;
 import io.election.tasks.internal.GivesWay.Obstacle;
 import io.election.tasks.internal.calls.GuardedCall;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.internal.work.LeaderCalls;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -222,7 +223,7 @@ final class LeaderConsumer implements LeaderTask {
     // If the application has just started the container, the campaign is still undecided.
     LeaderCalls calls = LeaderCalls.of(election.obtain());
     await(drainTimeout, () -> calls == null || !calls.isNew());
-    GuardedCall call = GuardedCall.ofDelivery(election.obtain(), description, latest);
+    GuardedCall call = GuardedCalls.ofDelivery(election.obtain(), description, latest);
     try {
       if (!isTaskRunning && runsOnFollower()) {
         LOG.log(

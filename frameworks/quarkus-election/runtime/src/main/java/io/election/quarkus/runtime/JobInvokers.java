@@ -7,6 +7,7 @@ import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.internal.calls.Diagnostics;
 import io.election.tasks.internal.calls.GuardedCall;
 import io.election.tasks.internal.calls.GuardedCall.Work;
+import io.election.tasks.internal.calls.GuardedCalls;
 import io.election.tasks.internal.calls.RunIdentity;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
@@ -138,7 +139,7 @@ public class JobInvokers {
     Function<Optional<GuardedCall>, CompletionStage<Void>> steps =
         call -> {
           try {
-            return GuardedCall.start(call, () -> next.apply(call));
+            return GuardedCalls.start(call, () -> next.apply(call));
           } catch (RuntimeException | Error failure) {
             return CompletableFuture.failedStage(failure);
           }
@@ -150,7 +151,7 @@ public class JobInvokers {
     // The scheduler's span is current only until this method returns.
     Executor onLoop = Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run()));
     return claim.thenComposeAsync(
-        steps, work -> GuardedCall.start(claim.join(), Work.of(() -> onLoop.execute(work))));
+        steps, work -> GuardedCalls.start(claim.join(), Work.of(() -> onLoop.execute(work))));
   }
 
   /** The scheduler applies {@code concurrentExecution = SKIP} after the predicate. */
