@@ -70,7 +70,8 @@ class ElectionClientTest {
     ElectionClient client = open(FOR_EVER);
     Election billing = lead(client, "billing");
     lead(client, "idle");
-    CompletableFuture<Void> call = ((LeaderCalls.Awaited) billing).leaderCalls().begin();
+    CompletableFuture<Void> call =
+        ((LeaderCalls.Awaited) billing).leaderCalls().begin("a @LeaderOnly call");
     Thread first = new Thread(client::close);
     Thread second = new Thread(client::close);
 
@@ -93,7 +94,7 @@ class ElectionClientTest {
   void closeReleasesAfterTheShownLeaseThoughACallNeverEnds() throws Exception {
     ElectionClient client = cluster.client().drainTimeout(Duration.ofMillis(50)).open();
     CompletableFuture<Void> call =
-        ((LeaderCalls.Awaited) lead(client, "billing")).leaderCalls().begin();
+        ((LeaderCalls.Awaited) lead(client, "billing")).leaderCalls().begin("a @LeaderOnly call");
     long shownUntilNanos =
         System.nanoTime()
             + client.election("billing").leadership().orElseThrow().remaining().toNanos();

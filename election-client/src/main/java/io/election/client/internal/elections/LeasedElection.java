@@ -17,6 +17,7 @@ import io.election.api.internal.LeadershipView;
 import io.election.api.internal.LeadershipView.Glance;
 import io.election.api.internal.QuietElection;
 import io.election.api.named.Client;
+import io.election.api.named.ElectionName;
 import io.election.api.named.Numbered;
 import io.election.tasks.internal.GivesWay;
 import io.election.tasks.internal.calls.NameLock;
@@ -93,7 +94,8 @@ public final class LeasedElection
     this.known = new KnownLeader(keeper.monitor, client, this::otherChanged);
     this.work =
         new ApplicationWork(
-            name,
+            "election " + ElectionName.shown(name),
+            false,
             this,
             threads,
             keeper::leaseNanos,

@@ -63,7 +63,7 @@ class OwnHandOverTest {
   @Test
   void callThatOnlyAsksForItIsWaitedFor() {
     try (RunningNode node = RunningNode.leader()) {
-      CompletableFuture<Void> call = node.loop.leaderCalls().begin();
+      CompletableFuture<Void> call = node.loop.leaderCalls().begin("a @LeaderOnly call");
       resign(node);
       node.notice();
       node.notice();

@@ -67,7 +67,7 @@ class RunningTasksTest {
   @Test
   void targetIsToldWhenALeaderCallHasEnded() {
     try (RunningNode node = RunningNode.leader()) {
-      CompletableFuture<Void> call = node.loop.leaderCalls().begin();
+      CompletableFuture<Void> call = node.loop.leaderCalls().begin("a @LeaderOnly call");
       node.transport.neverAnswers(2);
 
       node.loop.control().transfer(2);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The reason why a call does not run. This class alone decides whether such a call is skipped,
  * returns false or throws (rule O6).
  *
- * @param isBusy whether the wait for other work is over. Only then may a call on demand be skipped
+ * @param isBusy whether the wait for other work is over. Only then may a lock's call be skipped
  */
 public record CallDenial(String message, @Nullable Leader holder, Reason reason, boolean isBusy) {
   static final String HERE = " runs on this replica";
@@ -34,7 +34,7 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
     return new CallDenial(description + " does not run: " + cause, holder, Reason.BUSY, true);
   }
 
-  /** Returns why a call on demand has not got its name. */
+  /** Returns why a call has not got its lock. */
   public static Optional<CallDenial> of(GuardedCall call) {
     return call.lease instanceof CallLease.None none
         ? Optional.of(none.denial())
@@ -87,7 +87,7 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
   }
 
   /**
-   * Returns whether a method that allows skips may skip this call. On demand, it logs each skip.
+   * Returns whether a method that allows skips may skip this call. For a lock, it logs each skip.
    */
   public static boolean skips(GuardedCall call) {
     CallDenial denial = of(call).orElse(null);
@@ -123,7 +123,7 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
         || CallNesting.findInThisThread(CallDenial::needsInnerCalls).isPresent();
   }
 
-  /** Work on demand runs on any replica, so that need not lead the election of an inner call. */
+  /** Work under a lock runs on any replica, so that need not lead the election of an inner call. */
   private static boolean needsInnerCalls(GuardedCall call) {
     return call.lease instanceof CallLease.OfDelivery
         || call.forbidsInnerSkips

@@ -55,7 +55,7 @@ public final class CallNesting {
         || findInThisThread(call -> hold.equals(call.hold())).isPresent();
   }
 
-  /** Returns the call of this name on demand that the calling thread is in, if there is one. */
+  /** Returns the call of this lock that the calling thread is in, if there is one. */
   public static Optional<GuardedCall> holder(Election election) {
     return Optional.ofNullable(around(election)).filter(GuardedCall::holdsName);
   }

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a name on demand for a run or a direct call, until its last inner call has ended (rule O7).
- * The hold of a direct call also serves its siblings, one after the other, and lasts until their
- * transaction has ended. The calls in its {@link AsyncQueue} come last. The job machine asks for
- * the name of a run, so its hold only has calls.
+ * Holds a lock for a run or a direct call, until its last inner call has ended (rule O7). The hold
+ * of a direct call also serves its siblings, one after the other, and lasts until their transaction
+ * has ended. The calls in its {@link AsyncQueue} come last. The job machine asks for the name of a
+ * run, so its hold only has calls.
  *
  * <p>The monitor of its {@link NameLock} guards it. Safe for use by any thread.
  */

@@ -12,7 +12,6 @@ import io.election.api.LeadershipLost;
 import io.election.api.Registration;
 import io.election.api.internal.LeadershipView;
 import io.election.api.internal.wait.LeaderWait;
-import io.election.api.named.ElectionName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,35 +38,13 @@ public final class ApplicationWork {
   private final Runnable resign;
 
   /**
+   * @param election as it stands in a line of the log
+   * @param isOfNode whether the node's hand-over waits for this work
    * @param shown whether there is a leadership
    * @param threads run what is handed in; to close them ends this too
    * @param leaseNanos the length of a lease that was just renewed
    * @param first the first event of this election
    * @param resign gives leadership up
-   */
-  public ApplicationWork(
-      LeadershipView shown,
-      ApplicationThreads threads,
-      LongSupplier leaseNanos,
-      LeaderChanged first,
-      Runnable resign) {
-    this("a named election", false, shown, threads, leaseNanos, first, resign);
-  }
-
-  /** The same for the named election of this name, which the log then shows. */
-  public ApplicationWork(
-      String name,
-      LeadershipView shown,
-      ApplicationThreads threads,
-      LongSupplier leaseNanos,
-      LeaderChanged first,
-      Runnable resign) {
-    this("election " + ElectionName.shown(name), false, shown, threads, leaseNanos, first, resign);
-  }
-
-  /**
-   * @param election as it stands in a line of the log
-   * @param isOfNode whether the node's hand-over waits for this work
    */
   public ApplicationWork(
       String election,

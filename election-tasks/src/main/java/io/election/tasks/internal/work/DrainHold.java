@@ -9,7 +9,8 @@ public class DrainHold {
   public final @Nullable LeaderCalls awaitedBy;
   protected final CompletableFuture<Void> end = new CompletableFuture<>();
 
-  private volatile CompletableFuture<Void> released = new CompletableFuture<>();
+  /** Completes when a drain that begins now need not wait any longer. */
+  volatile CompletableFuture<Void> released = new CompletableFuture<>();
 
   protected DrainHold(String description, @Nullable LeaderCalls awaitedBy) {
     this.description = description;
@@ -42,18 +43,24 @@ public class DrainHold {
     return false;
   }
 
-  /** Completes when a drain that begins now need not wait any longer. */
-  final CompletableFuture<Void> released() {
-    return released;
-  }
-
   /** Lets the drains that wait go on. */
   final void release() {
-    released().complete(null);
+    released.complete(null);
+  }
+
+  /** While its thread waits for the node's hand-over, that does not wait for it. */
+  final void waitsForHandOver(boolean waits) {
+    if (awaitedBy != null && awaitedBy.areOfNode && isOfThisThread()) {
+      if (waits) {
+        release();
+      } else {
+        holdAgain();
+      }
+    }
   }
 
   /** Makes later drains wait again, unless this has ended. */
-  final synchronized void holdAgain() {
+  private synchronized void holdAgain() {
     if (!hasEnded() && released.isDone()) {
       released = new CompletableFuture<>();
     }

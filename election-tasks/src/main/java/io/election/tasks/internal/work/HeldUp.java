@@ -58,11 +58,7 @@ public final class HeldUp<T> extends CompletableFuture<T> {
 
   private static void setWaiting(boolean waits) {
     WORK.get().forEach(work -> work.waitsForHandOver(waits));
-    for (DrainHold call : CallScope.all(DrainHold.class)) {
-      if (call.awaitedBy != null && call.isOfThisThread()) {
-        call.awaitedBy.waitsForHandOver(call, waits);
-      }
-    }
+    CallScope.all(DrainHold.class).forEach(call -> call.waitsForHandOver(waits));
   }
 
   /** What hangs on the result is waited for in the same way. */

@@ -24,7 +24,7 @@ public final class LeaderCalls {
 
   private static final long FIRST_DECISION_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private final boolean areOfNode;
+  final boolean areOfNode;
   private volatile long enteredNanos = System.nanoTime();
   private volatile boolean isDecided;
   private final Set<DrainHold> underWay = ConcurrentHashMap.newKeySet();
@@ -44,11 +44,6 @@ public final class LeaderCalls {
    */
   public LeaderCalls(boolean areOfNode) {
     this.areOfNode = areOfNode;
-  }
-
-  /** The same as {@link #begin(String)} for a call without a name. */
-  public CompletableFuture<Void> begin() {
-    return begin("a @LeaderOnly call");
   }
 
   /**
@@ -85,15 +80,6 @@ public final class LeaderCalls {
     enteredNanos = System.nanoTime();
   }
 
-  /** While a call's thread waits for the node's hand-over, that does not wait for the call. */
-  void waitsForHandOver(DrainHold call, boolean waits) {
-    if (areOfNode && waits) {
-      call.release();
-    } else if (areOfNode) {
-      call.holdAgain();
-    }
-  }
-
   /** No later drain waits for this call. */
   public void forget(DrainHold hold) {
     underWay.remove(hold);
@@ -124,13 +110,13 @@ public final class LeaderCalls {
   /** Completes when those calls have ended that are under way now. */
   public CompletableFuture<Void> ended() {
     return CompletableFuture.allOf(
-        underWay.stream().map(DrainHold::released).toArray(CompletableFuture[]::new));
+        underWay.stream().map(hold -> hold.released).toArray(CompletableFuture[]::new));
   }
 
   /** The descriptions of the calls that a drain waits for. */
   List<String> running() {
     return underWay.stream()
-        .filter(call -> !call.released().isDone())
+        .filter(call -> !call.released.isDone())
         .map(call -> call.description)
         .toList();
   }

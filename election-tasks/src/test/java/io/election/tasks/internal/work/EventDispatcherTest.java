@@ -127,7 +127,13 @@ class EventDispatcherTest {
         new ApplicationThreads("1", "node 1", shown.clock, Duration.ofDays(1), Container.NONE)) {
       ApplicationWork work =
           new ApplicationWork(
-              shown.shown, threads, ShownNode.LEASE::toNanos, NODE_STARTED, () -> {});
+              "a named election",
+              false,
+              shown.shown,
+              threads,
+              ShownNode.LEASE::toNanos,
+              NODE_STARTED,
+              () -> {});
       shown.leads(3);
       work.runAsLeader(task, OnFailure.RETRY);
       ObservedTask.Run run = task.awaitRun();
@@ -186,7 +192,13 @@ class EventDispatcherTest {
         new ApplicationThreads("1", "node 1", shown.clock, Duration.ofDays(1), container)) {
       ApplicationWork work =
           new ApplicationWork(
-              shown.shown, threads, ShownNode.LEASE::toNanos, NODE_STARTED, () -> {});
+              "a named election",
+              false,
+              shown.shown,
+              threads,
+              ShownNode.LEASE::toNanos,
+              NODE_STARTED,
+              () -> {});
       shown.leads(3);
       work.runAsLeader(task, OnFailure.RETRY);
       work.subscribe(event -> listener.complete(Thread.currentThread().getName()));

@@ -19,8 +19,8 @@ class LeaderCallsTest {
   void callThatHasEndedIsNotWaitedFor() {
     LeaderCalls calls = new LeaderCalls();
 
-    calls.begin().complete(null);
-    CompletableFuture<Void> failed = calls.begin();
+    calls.begin("a @LeaderOnly call").complete(null);
+    CompletableFuture<Void> failed = calls.begin("a @LeaderOnly call");
     failed.completeExceptionally(new IllegalStateException());
 
     assertThat(calls.ended()).isCompleted();
@@ -31,7 +31,7 @@ class LeaderCallsTest {
     LeaderCalls calls = new LeaderCalls();
     CompletableFuture<Void> ended = calls.ended();
 
-    calls.begin();
+    calls.begin("a @LeaderOnly call");
 
     assertThat(ended).isCompleted();
     assertThat(calls.ended()).isNotCompleted();
@@ -41,7 +41,7 @@ class LeaderCallsTest {
   @Test
   void callIsWaitedForUntilItIsAbandoned() {
     LeaderCalls calls = new LeaderCalls();
-    calls.begin();
+    calls.begin("a @LeaderOnly call");
 
     assertThat(calls.ended()).isNotCompleted();
     assertThat(calls.ended()).isNotCompleted();

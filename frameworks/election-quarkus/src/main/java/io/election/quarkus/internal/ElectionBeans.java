@@ -328,7 +328,7 @@ public class ElectionBeans {
 
   /** O10: keeps the locks for a firing that is no job, until the result is completed. */
   public CompletableFuture<Void> beginPlainFiring() {
-    return plainFirings.begin();
+    return plainFirings.begin("a @LeaderOnly call");
   }
 
   /** See {@link ElectionRuntime#lockTimeLeft}. */
