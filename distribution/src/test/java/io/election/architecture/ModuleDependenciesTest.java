@@ -118,6 +118,26 @@ class ModuleDependenciesTest {
           .should()
           .notDependOnEachOther();
 
+  /** The work that a hand-over drains knows no lock, and the rules for jobs know no call. */
+  @ArchTest
+  static final ArchRule THE_TASKS_HAVE_LAYERS =
+      layeredArchitecture()
+          .consideringOnlyDependenciesInLayers()
+          .layer("work")
+          .definedBy("io.election.tasks.internal.work..")
+          .layer("rules for jobs")
+          .definedBy("io.election.tasks.schedule..")
+          .layer("calls")
+          .definedBy("io.election.tasks.internal.calls..")
+          .layer("jobs")
+          .definedBy("io.election.tasks.internal")
+          .whereLayer("work")
+          .mayNotAccessAnyLayer()
+          .whereLayer("rules for jobs")
+          .mayNotAccessAnyLayer()
+          .whereLayer("calls")
+          .mayOnlyAccessLayers("work", "rules for jobs");
+
   @ArchTest
   static final ArchRule A_MEMBER_NEEDS_NO_LIBRARY =
       classes()

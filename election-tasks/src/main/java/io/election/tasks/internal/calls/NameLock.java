@@ -80,7 +80,7 @@ public final class NameLock {
     return election instanceof Lockable ours ? ours.nameLock() : null;
   }
 
-  /** Returns the lock of an election that is held on demand; null for any other. */
+  /** Returns the lock of an election that has no lasting leader; null for any other. */
   public static @Nullable NameLock onDemand(Election election) {
     NameLock lock = of(election);
     return lock == null || lock.campaign.isKept() ? null : lock;
