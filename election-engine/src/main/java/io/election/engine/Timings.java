@@ -146,19 +146,6 @@ public record Timings(
         PromiseRequest.LONGEST);
   }
 
-  /** The same to begin with, and then tuned between these bounds. */
-  public Timings tuned(Duration floor, Duration ceiling) {
-    return new Timings(
-        heartbeatInterval,
-        timeoutMin,
-        timeoutMax,
-        rpcTimeout,
-        maxClockDrift,
-        ceiling,
-        floor,
-        drainTimeout);
-  }
-
   /** The same with another drain timeout. */
   public Timings withDrainTimeout(Duration timeout) {
     return new Timings(

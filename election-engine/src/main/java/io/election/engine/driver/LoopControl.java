@@ -47,17 +47,17 @@ public final class LoopControl implements ElectionControl, MembersControl {
 
   @Override
   public CompletionStage<HandOverResult> transfer(int memberId) {
-    return handOver(memberId, LossReason.TRANSFERRED);
+    return handOver(memberId, LossReason.TRANSFERRED, true);
   }
 
   @Override
   public CompletionStage<HandOverResult> transfer() {
-    return handOver(null, LossReason.TRANSFERRED);
+    return handOver(null, LossReason.TRANSFERRED, true);
   }
 
   @Override
   public CompletionStage<HandOverResult> resign() {
-    return handOver(null, LossReason.RESIGNED);
+    return handOver(null, LossReason.RESIGNED, true);
   }
 
   /**
@@ -69,17 +69,13 @@ public final class LoopControl implements ElectionControl, MembersControl {
    */
   public CompletionStage<HandOverResult> handOverBeforeStop() {
     pause();
-    return handOver(null, LossReason.STOPPED);
+    return handOver(null, LossReason.STOPPED, true);
   }
 
   /** The same as {@link #handOverBeforeStop}, but no other node is told to take over. */
   public CompletionStage<HandOverResult> drainBeforeStop() {
     pause();
     return handOver(null, LossReason.STOPPED, false);
-  }
-
-  private CompletionStage<HandOverResult> handOver(@Nullable Integer target, LossReason reason) {
-    return handOver(target, reason, true);
   }
 
   private CompletionStage<HandOverResult> handOver(

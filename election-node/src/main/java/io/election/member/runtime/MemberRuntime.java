@@ -26,12 +26,14 @@ import io.election.engine.Timings;
 import io.election.engine.driver.LoopControl;
 import io.election.engine.loop.Container;
 import io.election.member.internal.loop.ElectionLoop;
+import io.election.member.internal.loop.LoopEnvironment;
 import io.election.member.internal.loop.NodeDescription;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.peer.ObservedTransport;
 import io.election.tasks.internal.work.ListenerFailures;
+import io.election.tasks.internal.work.SuspensionAwareClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -188,7 +190,8 @@ public final class MemberRuntime implements AutoCloseable {
               new ObservedTransport(metrics.timed(transport), peers),
               metrics.electionMeter(),
               random,
-              application);
+              application,
+              LoopEnvironment.of(description.nodeId(), new SuspensionAwareClock()));
       identities.follow(loop::configuration);
       monitor =
           new PeerWatch(

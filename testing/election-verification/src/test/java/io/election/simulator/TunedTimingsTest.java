@@ -31,7 +31,7 @@ class TunedTimingsTest {
   private static final long SEED = 1;
   private static final long MILLISECOND = 1_000_000;
   private static final Timings TUNED =
-      Timings.DEFAULT.tuned(Duration.ofMillis(30), PromiseRequest.LONGEST);
+      TunedTimingsTrial.tuned(Timings.DEFAULT, Duration.ofMillis(30), PromiseRequest.LONGEST);
 
   /** Round trips in milliseconds; made up, of the size that continents have. */
   private static final int[][] FOUR_REGIONS = {

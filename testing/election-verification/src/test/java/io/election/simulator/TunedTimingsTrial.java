@@ -1,6 +1,7 @@
 package io.election.simulator;
 
 import io.election.api.transport.PromiseRequest;
+import io.election.engine.Timings;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -38,11 +39,24 @@ public final class TunedTimingsTrial implements Trial {
     Duration usual = setting.timings().timeoutMin();
     for (SimulatedNode node : cluster.nodes()) {
       if (random.nextInt(4) > 0) {
-        node.retime(setting.timings().tuned(usual.dividedBy(RANGE), usual.multipliedBy(RANGE)));
+        node.retime(tuned(setting.timings(), usual.dividedBy(RANGE), usual.multipliedBy(RANGE)));
       }
     }
     cluster.start();
     cluster.run(TIME_TO_TUNE.toNanos());
+  }
+
+  /** The same timings to begin with, and then tuned between these bounds. */
+  static Timings tuned(Timings first, Duration floor, Duration ceiling) {
+    return new Timings(
+        first.heartbeatInterval(),
+        first.timeoutMin(),
+        first.timeoutMax(),
+        first.rpcTimeout(),
+        first.maxClockDrift(),
+        ceiling,
+        floor,
+        first.drainTimeout());
   }
 
   /** Minutes take few steps, and there are longer promises. */

@@ -40,7 +40,6 @@ import io.election.tasks.internal.work.ApplicationWork;
 import io.election.tasks.internal.work.HeldUp;
 import io.election.tasks.internal.work.LeaderCalls;
 import io.election.tasks.internal.work.ListenerFailures;
-import io.election.tasks.internal.work.SuspensionAwareClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -100,27 +99,9 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
    * @param meter counts what this node goes through
    * @param random for election timeouts and this process's incarnation
    * @param container runs what the application hands in
+   * @param environment the clock and the log
    */
   public ElectionLoop(
-      NodeDescription node,
-      RestoredState restored,
-      ElectionStore store,
-      PeerTransport transport,
-      ElectionMeter meter,
-      RandomGenerator random,
-      Container container) {
-    this(
-        node,
-        restored,
-        store,
-        transport,
-        meter,
-        random,
-        container,
-        LoopEnvironment.of(node.nodeId(), new SuspensionAwareClock()));
-  }
-
-  ElectionLoop(
       NodeDescription node,
       RestoredState restored,
       ElectionStore store,

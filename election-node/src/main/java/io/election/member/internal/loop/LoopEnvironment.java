@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
  * @param name ends the names of its threads
  * @param clock monotonic, in nanoseconds
  */
-record LoopEnvironment(String name, LongSupplier clock, System.Logger log) {
+public record LoopEnvironment(String name, LongSupplier clock, System.Logger log) {
 
-  static LoopEnvironment of(int nodeId, LongSupplier clock) {
+  public static LoopEnvironment of(int nodeId, LongSupplier clock) {
     return new LoopEnvironment(String.valueOf(nodeId), clock, QueuedLogger.create());
   }
 }
