@@ -114,7 +114,7 @@ class ModuleDependenciesTest {
   @ArchTest
   static final ArchRule ELECTIONS_AND_MODES_KNOW_NOTHING_OF_EACH_OTHER =
       slices()
-          .matching("io.election.framework.internal.([elections|modes])")
+          .matching("io.election.framework.internal.(elections|modes)")
           .should()
           .notDependOnEachOther();
 
