@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { begun, progressInWords, sendRest } from '../../main/resources/io/election/framework/dashboard/page/dashboard/bulk-progress.js';
 import { JobChanges } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-changes.js';
-import { entryOf, presentEntryOf, stateOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-state.js';
+import { entryOf, lastRunInWords, presentEntryOf, stateOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-state.js';
 import { inLocalTime, matches } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-words.js';
 import { notesOf, questionOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/name-words.js';
 import { Replicas } from '../../main/resources/io/election/framework/dashboard/page/dashboard/replicas.js';
@@ -103,4 +103,10 @@ test('a lock that a run holds offers to abandon it, and no release', () => {
 test('the question before a release tells of the limit and of the overlap', () => {
   assert.match(plain(questionOf(held('stock', { onDemand: true }), 25_000).text), /interrupted if it has not ended after 25 s\..*overlap/);
   assert.match(plain(questionOf(held('orders', { runs: [] }), 5_000, 'web-2').text), /at most 5 s for its work\..*web-2.*overlap/);
+});
+
+test('a run that has reached its time limit is told from other abandoned runs', () => {
+  const words = (error) => lastRunInWords({ lastRun: { attempt: 1, replica: 'web-1' }, running: null, result: { outcome: 'ABANDONED', error } });
+  assert.equal(words('the run reached its time limit of 30m'), 'timed out on web-1');
+  assert.equal(words(''), 'abandoned on web-1');
 });

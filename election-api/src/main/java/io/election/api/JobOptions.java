@@ -30,8 +30,8 @@ public @interface JobOptions {
 
   /**
    * How often a firing is repeated, from 0 to 100, if its run is abandoned: its replica crashes or
-   * freezes, or it stops because it has lost its lease. A run that throws is repeated only with
-   * {@link #retryDelay}, within the same count.
+   * freezes, it stops because it has lost its lease, or it reaches its {@link #timeout}. A run that
+   * throws is repeated only with {@link #retryDelay}, within the same count.
    */
   int retries() default 0;
 
@@ -46,6 +46,21 @@ public @interface JobOptions {
    * timeout by itself.
    */
   String retryDelay() default "";
+
+  /**
+   * The time limit of each run, such as {@code 30m}, from 1 ms to 365 days. By default, a run has
+   * none. A job with {@link #overlap} cannot have it.
+   *
+   * <p>A run that reaches it is abandoned: its thread is interrupted or its result is cancelled,
+   * {@link LeaderCall#mayWork} turns false, and its fence refuses each commit. If the code goes on,
+   * the next firing runs beside it on another thread. A {@linkplain #retries retry} waits until the
+   * code has ended, and the next firing replaces it. A cancelled run is not repeated, because its
+   * work may go on unseen. While three such runs go on, their replica begins no other run of the
+   * job.
+   *
+   * @since 3.0
+   */
+  String timeout() default "";
 
   /** Whether a run may begin while an earlier one goes on in the same replica. */
   boolean overlap() default false;

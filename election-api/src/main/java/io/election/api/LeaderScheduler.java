@@ -89,6 +89,15 @@ public interface LeaderScheduler {
     /** See {@link JobOptions#retryDelay}. */
     Builder retryDelay(Duration delay);
 
+    /**
+     * See {@link JobOptions#timeout}.
+     *
+     * @since 3.0
+     */
+    default Builder timeout(Duration limit) {
+      throw new UnsupportedOperationException(getClass().getName() + " has no time limits");
+    }
+
     /** See {@link JobOptions#overlap}. */
     Builder overlap();
 

@@ -98,6 +98,13 @@ class CdiJobContractTest extends JobContract {
     void abandoned() {}
 
     @Schedule(month = "1", dayOfMonth = "1", timezone = "UTC", persistent = false)
+    @LeaderOnly(LIMITED)
+    @JobOptions(id = ID, retries = 1, timeout = "${limit:300ms}")
+    public void limited() {
+      onRun(LIMITED);
+    }
+
+    @Schedule(month = "1", dayOfMonth = "1", timezone = "UTC", persistent = false)
     @LeaderOnly(CALLED)
     @JobOptions(id = ID)
     @Override

@@ -75,6 +75,13 @@ class JobStartTest {
     void send() {}
   }
 
+  static class Limited {
+    @Scheduled(fixedRate = 3_600_000)
+    @LeaderOnly
+    @JobOptions(timeout = "30m")
+    void send() {}
+  }
+
   record Injects(LeaderScheduler scheduler) {}
 
   record InjectsProvider(ObjectProvider<LeaderScheduler> scheduler) {}
@@ -154,6 +161,12 @@ class JobStartTest {
     scheduler.job("late").cron("0 0 5 * * *").schedule(() -> {});
 
     assertThat(scheduler.ids()).containsExactly("late");
+  }
+
+  @Test
+  void timeLimitNeedsAStore() {
+    assertThat(contexts.refusal(with(Limited.class), raft(CHOICE + "=none")))
+        .contains("Limited#send", "remove timeout");
   }
 
   @Test

@@ -44,6 +44,13 @@ public interface TestKit {
     void grantLocksBy(Function<String, Optional<Elections>> engine);
   }
 
+  /** A run that a test describes. */
+  interface Run extends TestKit {
+
+    /** Takes the action that lets the real run reach its time limit. */
+    void timeOutBy(Runnable action);
+  }
+
   /** A fake scheduler, which replaces all timers of an application. */
   interface Scheduler extends Jobs {
 

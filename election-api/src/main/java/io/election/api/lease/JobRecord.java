@@ -70,7 +70,8 @@ public record JobRecord(
     /** It threw. */
     FAILED,
     /**
-     * Its replica stopped renewing it, it stopped for want of its lease, or an operator ended it.
+     * Its replica stopped renewing it, it stopped for want of its lease, it reached its time limit,
+     * or an operator ended it.
      */
     ABANDONED
   }

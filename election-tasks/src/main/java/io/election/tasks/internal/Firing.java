@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The answer begins a {@link GuardedCall}, in which the framework runs the method. The driver
  *       renews its lease meanwhile (rule J9).
  *   <li>The call ends, on demand with its last inner call (rule O7), and the driver stores its
- *       outcome (rule J16).
+ *       outcome (rule J16). At its time limit, the outcome does not wait for that end (rule J29).
  * </ol>
  */
 public final class Firing {
@@ -39,6 +39,9 @@ public final class Firing {
 
   /** A run that has failed before any framework got it. */
   private volatile @Nullable GuardedCall failedAtOnce;
+
+  /** Guarded by the job's lock. */
+  private boolean hasReportedLimit;
 
   Firing(ScheduledJob job, JobRequest request) {
     this.job = job;
@@ -181,10 +184,14 @@ public final class Firing {
       return false;
     }
     GuardedCall call = call();
+    boolean isOver = call != null && call.isOver();
+    if (call != null) {
+      reportLimit(machine, call, isOver);
+    }
     if (call == null) {
       job.history().ended(request, Outcome.ABANDONED, "", null, false);
       machine.end(request, Outcome.ABANDONED, "");
-    } else if (call.isOver()) {
+    } else if (isOver) {
       Optional<Throwable> failure = call.failure().filter(any -> call.outcome() == Outcome.FAILED);
       String error = failure.map(FailureText::of).orElse("");
       String located = call.identity().flatMap(run -> failure.map(run::locate)).orElse(error);
@@ -195,5 +202,33 @@ public final class Firing {
       return false;
     }
     return true;
+  }
+
+  /** J29: stops and reports a run once, when it has reached its time limit. */
+  private void reportLimit(JobMachine machine, GuardedCall call, boolean isOver) {
+    ClaimedRun claimed = run;
+    // The outcome of a run that is over decides whether it has ended in time.
+    if (claimed == null
+        || (isOver && call.outcome() != Outcome.ABANDONED)
+        || !claimed.hasTimedOut()) {
+      return;
+    }
+    if (!hasReportedLimit) {
+      Throwable stack = call.stops().worker().map(RunAges::stackOf).orElse(null);
+      call.stops().byTimeLimit();
+      machine.timeOut(request).ifPresent(event -> job.reportLimit(request, event, call, stack));
+      hasReportedLimit = true;
+    }
+    if (call.stops().hasCancelledResult()) {
+      machine.cancelled(request);
+    }
+  }
+
+  /** Lets its run reach the time limit now, if that has this call. */
+  void timeOut(GuardedCall call) {
+    ClaimedRun claimed = run;
+    if (claimed != null && call.equals(call())) {
+      claimed.timeOut();
+    }
   }
 }

@@ -148,9 +148,15 @@ public final class HistoryRecorder {
           JobEvent.Rescheduled _,
           JobEvent.Inherited _,
           JobEvent.Stopped _,
+          JobEvent.TimedOut _,
           JobEvent.LacksLeader _,
           JobEvent.Problem _ -> {}
     }
+  }
+
+  /** J29: ends a run at its time limit. The later end of its code changes nothing. */
+  void timedOut(JobRequest request, String cause, GuardedCall call) {
+    ended(request, Outcome.ABANDONED, cause, call, false);
   }
 
   private void abandon(Claim claim, String cause) {
@@ -196,7 +202,7 @@ public final class HistoryRecorder {
     Duration mean = Duration.ofNanos(next.totalNanos() / next.count());
     JobHistoryEvent event =
         outcome == Outcome.ABANDONED
-            ? abandoned(claim, mean, NO_LEASE)
+            ? abandoned(claim, mean, error.isEmpty() ? NO_LEASE : error)
             : new JobHistoryEvent(
                 outcome == Outcome.FAILED ? Kind.FAILED : Kind.SUCCEEDED,
                 claim.started(),

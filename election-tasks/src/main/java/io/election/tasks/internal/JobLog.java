@@ -4,10 +4,10 @@ import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the events of one job into words. */
 final class JobLog {
@@ -117,8 +117,43 @@ final class JobLog {
           JobEvent.Started _,
           JobEvent.StartedUnrecorded _,
           JobEvent.Reserve _,
+          JobEvent.TimedOut _,
           JobEvent.Failed _ -> {}
     }
+  }
+
+  /** Only the firing knows where its run stands, and whether that had a result to cancel. */
+  void timedOut(
+      String id,
+      JobSpec spec,
+      JobEvent.TimedOut run,
+      boolean isCancelled,
+      @Nullable Throwable stack) {
+    String sequel = "not repeated";
+    if (run.isRepeated()) {
+      sequel =
+          isCancelled
+              ? "not repeated, since the work of a cancelled result may go on"
+              : "repeated when that code has ended, unless the next firing comes first";
+    }
+    platform.log(
+        Level.WARNING,
+        "job "
+            + id
+            + " abandons and "
+            + (isCancelled ? "cancels" : "interrupts")
+            + " its run of "
+            + run.claim().due()
+            + ", since "
+            + spec.timeoutCause()
+            + "; the firing is "
+            + sequel
+            + timer
+                .threadsKey()
+                .filter(_ -> stack != null)
+                .map(key -> ". If the code goes on, other runs need another thread (" + key + ")")
+                .orElse(""),
+        stack);
   }
 
   /** The end of a problem is told in the same way as its beginning. */
@@ -146,7 +181,7 @@ final class JobLog {
                 "repeats "
                     + firing
                     + " after "
-                    + wait.toString().substring("PT".length()).toLowerCase(Locale.ROOT)
+                    + JobSpec.words(wait)
                     + " as attempt "
                     + (run.claim().attempt() + 1)
                     + " of "
@@ -174,6 +209,7 @@ final class JobLog {
   void ignoresOptions(JobSpec job, boolean timerOverlaps) {
     if (job.retries() > 0
         || job.runsOnLeadership()
+        || job.hasTimeout()
         || !(job.catchUp().isZero() || job.catchUp().equals(JobSpec.USUAL_CATCH_UP))
         || !job.name().equals(job.method())
         || (job.mayOverlap() && !timerOverlaps)) {

@@ -86,7 +86,11 @@ final class RunAges {
         return;
       }
       usual = longest;
-      overlong = runs.stream().filter(run -> !run.isReported && isOverlong(age(run))).toList();
+      overlong =
+          runs.stream()
+              .filter(
+                  run -> !run.isReported && !run.call.stops().hasTimedOut() && isOverlong(age(run)))
+              .toList();
       overlong.forEach(run -> run.isReported = true);
     }
     overlong.forEach(run -> warn(job, run, usual));
@@ -114,7 +118,7 @@ final class RunAges {
         stack);
   }
 
-  private static Throwable stackOf(Thread thread) {
+  static Throwable stackOf(Thread thread) {
     Throwable place = new Throwable("stack of the thread " + thread.getName());
     place.setStackTrace(thread.getStackTrace());
     return place;

@@ -84,6 +84,13 @@ public sealed interface JobEvent {
   record Stopped(Claim claim, boolean isRepeated) implements JobEvent {}
 
   /**
+   * A run of this replica has reached its time limit (rule J29).
+   *
+   * @param wasAbandoned whether it had lost its lease for good, which was reported then
+   */
+  record TimedOut(Claim claim, boolean isRepeated, boolean wasAbandoned) implements JobEvent {}
+
+  /**
    * A run of this replica was abandoned, and its code still runs.
    *
    * @param isByOperator whether its lease was still valid. The job then goes on without it

@@ -325,6 +325,25 @@ public final class JobMachine {
     return recorded != null && recorded.repeatsFailureOf(request);
   }
 
+  /**
+   * J29: a run has reached its time limit. {@link #end} follows when its code has ended.
+   *
+   * @return empty if an operator has abandoned the run before
+   */
+  public Optional<JobEvent.TimedOut> timeOut(JobRequest request) {
+    return recorded().timeOut(request);
+  }
+
+  /** J32: the result of a timed-out run was cancelled, so its work may outlast its {@link #end}. */
+  public void cancelled(JobRequest request) {
+    recorded().cancelled(request);
+  }
+
+  /** Returns whether it renews a lease only until the code of a timed-out run has ended. */
+  public boolean delaysRetry() {
+    return recorded != null && recorded.delaysRetry();
+  }
+
   /** Returns whether the framework is to be asked for a firing now. */
   public boolean demands() {
     boolean isOwed =

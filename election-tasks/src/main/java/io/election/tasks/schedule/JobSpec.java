@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One schedule of a guarded method with its options, as one replica declares it.
@@ -21,6 +23,7 @@ import java.util.regex.Pattern;
  * @param mayOverlap whether runs may overlap within one replica
  * @param firesOnDemand whether the framework can begin a run at any time
  * @param runsOnLeadership whether each leadership owes one run
+ * @param timeout the time limit of each run (rule J29); zero if it has none
  */
 public record JobSpec(
     String method,
@@ -32,7 +35,8 @@ public record JobSpec(
     int retries,
     boolean mayOverlap,
     boolean firesOnDemand,
-    boolean runsOnLeadership) {
+    boolean runsOnLeadership,
+    Duration timeout) {
 
   /** The window of a job without options. */
   public static final Duration USUAL_CATCH_UP = Duration.ofMinutes(10);
@@ -64,7 +68,8 @@ public record JobSpec(
         retries,
         mayOverlap,
         firesOnDemand,
-        false);
+        false,
+        Duration.ZERO);
   }
 
   /** Returns the id of the record. */
@@ -98,7 +103,8 @@ public record JobSpec(
             retries,
             mayOverlap,
             firesOnDemand,
-            runsOnLeadership)
+            runsOnLeadership,
+            timeout)
         : this;
   }
 
@@ -119,7 +125,8 @@ public record JobSpec(
         retries,
         mayOverlap || overlaps,
         onDemand,
-        runsOnLeadership);
+        runsOnLeadership,
+        timeout);
   }
 
   /** Returns this job with other due times. */
@@ -134,7 +141,47 @@ public record JobSpec(
         retries,
         mayOverlap,
         firesOnDemand,
-        runsOnLeadership);
+        runsOnLeadership,
+        timeout);
+  }
+
+  /** Returns this job with another time limit. */
+  public JobSpec withTimeout(Duration limit) {
+    return new JobSpec(
+        method,
+        election,
+        name,
+        qualifier,
+        schedule,
+        catchUp,
+        retries,
+        mayOverlap,
+        firesOnDemand,
+        runsOnLeadership,
+        limit);
+  }
+
+  /** Returns whether its runs have a time limit. */
+  public boolean hasTimeout() {
+    return !timeout.isZero();
+  }
+
+  /** J29: only its duration shows that a run has timed out, since 2.0 reads the error's text. */
+  public boolean hasTimedOut(JobRecord.@Nullable Result result) {
+    return hasTimeout()
+        && result != null
+        && Retries.isAbandoned(result)
+        && result.duration().compareTo(timeout) >= 0;
+  }
+
+  /** Returns the cause that people read about a run that has timed out. */
+  public String timeoutCause() {
+    return "the run reached its time limit" + (hasTimeout() ? " of " + words(timeout) : "");
+  }
+
+  /** Returns a duration as in {@code 1h30m}. */
+  public static String words(Duration time) {
+    return time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
   }
 
   /** Appends a hash to a text that had to change, so that different texts stay different. */

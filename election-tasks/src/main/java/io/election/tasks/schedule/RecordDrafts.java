@@ -23,6 +23,7 @@ record RecordDrafts(
     JobView view,
     FiringPlan plan,
     Retries retries,
+    Overruns overruns,
     Inheritance inheritance,
     MethodLock method) {
 
@@ -38,7 +39,9 @@ record RecordDrafts(
       }
       return record.run() == null
           ? retries.markFailure(
-              retries.decide(inheritance.applyTo(record, now, reasons), now), now, reasons)
+              overruns.decide(retries.decide(inheritance.applyTo(record, now, reasons), now), now),
+              now,
+              reasons)
           : record;
     }
     RunLease lease = leased.lease();
@@ -58,6 +61,7 @@ record RecordDrafts(
       return record;
     }
     record = plan.planAfterRun(record, result.duration(), lease.ended().wall(), reasons);
+    record = overruns.decide(record, now);
     // A job with a lock writes nothing more until its next firing.
     return plan.enterOwnZone(record, now, reasons);
   }
@@ -69,6 +73,12 @@ record RecordDrafts(
 
   /** Returns the due time that a request would claim in a planned record. */
   @Nullable Instant due(JobState state, JobRecord record, JobRequest request, JobTime now) {
+    Instant due = owed(state, record, request, now);
+    return due != null && overruns.admits(due) ? due : null;
+  }
+
+  private @Nullable Instant owed(
+      JobState state, JobRecord record, JobRequest request, JobTime now) {
     if (record.paused()) {
       return null;
     } else if (owesRetry(state, record)) {
@@ -98,7 +108,10 @@ record RecordDrafts(
         owesRetry(state, record) || (awaitsRetry && due.equals(FiringPlan.lastDue(record)));
     boolean hasFailed = record.result() != null && record.result().outcome() != Outcome.SUCCEEDED;
     // A run that makes up for a failed one covers that run's time too.
-    boolean coversLast = isRetry || awaitsRetry || (record.runRequested() && hasFailed);
+    boolean replacesRetry =
+        awaitsRetry
+            || (last != null && spec.hasTimedOut(record.result()) && retries.allowsAnother(last));
+    boolean coversLast = isRetry || replacesRetry || (record.runRequested() && hasFailed);
     Claim claim =
         new Claim(
             due,

@@ -35,6 +35,9 @@ public final class RunLease {
    */
   private boolean hasStoppedRun;
 
+  /** The run that has reached its time limit. No other one begins under this lease. */
+  private JobEvent.@Nullable Started timedOut;
+
   private volatile long token;
   private volatile long untilNanos;
   private volatile boolean isAbandoned;
@@ -118,7 +121,7 @@ public final class RunLease {
    * @param isOfEarlierRuns whether the firing that the record claims has ended
    */
   JobRecord.Run toStore(boolean isOfEarlierRuns, JobTime now) {
-    if (isRunning() && !isAbandoned) {
+    if ((isRunning() || timedOut != null) && !isAbandoned) {
       long lasted = now.since(busySinceNanos).toMillis();
       ttlMillis = Math.max(ttlMillis, Math.min(lasted, JobRunner.LONGEST_TTL.toMillis()));
     }
@@ -178,6 +181,20 @@ public final class RunLease {
     ended = keepsResult ? ended : now;
     runs.remove(request);
     return run.claim();
+  }
+
+  /**
+   * Notes that a run has reached its time limit, and returns it; null if it is none of this lease.
+   */
+  JobEvent.@Nullable Started timeOut(JobRequest request) {
+    JobEvent.Started run = runs.get(request);
+    timedOut = run == null ? timedOut : run;
+    return run;
+  }
+
+  /** Returns the run that has reached its time limit, until it has its result. */
+  JobEvent.@Nullable Started closing() {
+    return isRunning() ? timedOut : null;
   }
 
   /** Ends the lease until it is renewed. */

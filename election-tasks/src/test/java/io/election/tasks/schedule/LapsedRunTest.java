@@ -28,7 +28,8 @@ class LapsedRunTest {
     lease.renewed(0, TTL);
     JobEvent.Started started = new JobEvent.Started(JobRequest.onDemand(), claim, lease, 0);
     GuardedCall run =
-        new ClaimedRun("export", started, () -> 0, fences -> {}).begin(awaiting(calls), "export");
+        new ClaimedRun("export", started, Duration.ZERO, () -> 0, fences -> {})
+            .begin(awaiting(calls), "export");
     run.identify(new RunIdentity("export", now.wall(), 1, "Export"));
     assertThat(calls.workingRun()).contains("export");
 

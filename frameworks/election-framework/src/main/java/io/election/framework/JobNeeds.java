@@ -31,6 +31,13 @@ final class JobNeeds {
               + " cannot be retried without a job store; "
               + STORE
               + ", or remove retries");
+    } else if (job.hasTimeout()) {
+      return Optional.of(
+          "job "
+              + job.method()
+              + " cannot have a time limit without a job store; "
+              + STORE
+              + ", or remove timeout");
     }
     return job.schedule().isShared() && !job.catchUp().isZero() && !acceptsMisses
         ? Optional.of("job " + job.method() + CHOICE)

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,90 @@ public abstract class JobContract {
         .singleElement()
         .matches(event -> event.detail().matches("skipped \\d+ firings"));
     await(() -> meterOfSecond("oldest.run") == 0);
+  }
+
+  /** Rules J29 and J32. */
+  @Test
+  public void runIsInterruptedAtItsLimitAndItsRetryWaitsForItsCode() {
+    ElectionAdmin admin = bean(ElectionAdmin.class);
+    String id = record(JobWork.LIMITED).id();
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    CompletableFuture<Boolean> mayWorkAfterInterrupt = new CompletableFuture<>();
+    bean(JobWork.class)
+        .inNextCall(
+            () -> {
+              awaitInterrupt();
+              mayWorkAfterInterrupt.complete(LeaderCall.current().mayWork());
+              end.join();
+            });
+    admin.runNow(id);
+    try {
+      assertThat(mayWorkAfterInterrupt.join()).isFalse();
+      await(() -> record(JobWork.LIMITED).result() != null);
+      bean(JobBackend.class).awaitCalls();
+      assertThat(runs(JobWork.LIMITED)).hasSize(1);
+      assertThat(admin.history(id).events())
+          .anyMatch(event -> event.detail().equals("the run reached its time limit of 0.3s"));
+      await(() -> String.valueOf(admin.overview().jobs()).contains("its time limit of 0.3s"));
+    } finally {
+      end.complete(null);
+    }
+
+    await(
+        () ->
+            record(JobWork.LIMITED).claim().attempt() == 2
+                && record(JobWork.LIMITED).run() == null);
+  }
+
+  /** Rule J29. */
+  @Test
+  public void nextFiringOfAJobInCodeRunsBesideARunThatIgnoresItsInterrupt() {
+    LeaderScheduler scheduler = bean(LeaderScheduler.class);
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    scheduler
+        .job("stuck")
+        .election(SECOND)
+        .fixedDelay(Duration.ofSeconds(1))
+        .timeout(Duration.ofMillis(300))
+        .schedule(
+            () -> {
+              runs("stuck").add(LeaderCall.current());
+              if (runs("stuck").size() == 1) {
+                end.join();
+              }
+            });
+    try {
+      await(() -> runs("stuck").size() > 1);
+      assertThat(awaitRun("stuck").mayWork()).isFalse();
+    } finally {
+      end.complete(null);
+      scheduler.cancel("stuck");
+    }
+  }
+
+  private static void awaitInterrupt() {
+    while (!Thread.interrupted()) {
+      LockSupport.park();
+    }
+  }
+
+  @Test
+  public void wrongTimeLimitIsRefused() {
+    Supplier<LeaderScheduler.Builder> job =
+        () -> bean(LeaderScheduler.class).job("wrong").cron("0 0 0 1 1 *");
+    for (Duration limit :
+        List.of(
+            Duration.ZERO,
+            Duration.ofSeconds(-1),
+            Duration.ofNanos(1),
+            ChronoUnit.FOREVER.getDuration())) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> job.get().timeout(limit).schedule(() -> {}))
+          .withMessageContaining("timeout = " + limit + " is not from 1 ms to 365 days");
+    }
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> job.get().timeout(Duration.ofHours(1)).overlap().schedule(() -> {}))
+        .withMessageContaining("cannot have a timeout");
   }
 
   /** The store of these tests implements only the methods of version 0.3.0. */

@@ -39,6 +39,12 @@ public abstract class JobWork {
   /** A cron job like {@link #YEARLY}, whose method the tests call. */
   public static final String CALLED = "called";
 
+  /**
+   * A cron job like {@link #CALLED}, with {@code retries = 1} and {@code timeout =
+   * "${limit:300ms}"}.
+   */
+  public static final String LIMITED = "limited";
+
   private final Queue<Runnable> calls = new ConcurrentLinkedQueue<>();
   private final Map<String, List<LeaderCall>> runs = new ConcurrentHashMap<>();
   private final AtomicReference<Runnable> next = new AtomicReference<>(() -> {});
@@ -47,7 +53,7 @@ public abstract class JobWork {
     runs(job).add(LeaderCall.current());
     if (job.equals(SECOND)) {
       next.getAndSet(() -> {}).run();
-    } else if (job.equals(CALLED)) {
+    } else if (job.equals(CALLED) || job.equals(LIMITED)) {
       Optional.ofNullable(calls.poll()).ifPresent(Runnable::run);
     }
   }
@@ -57,7 +63,7 @@ public abstract class JobWork {
     onRun(CALLED);
   }
 
-  /** Gives the next run or call of {@link #CALLED} something to do. */
+  /** Gives the next run or call of {@link #CALLED} or {@link #LIMITED} something to do. */
   public void inNextCall(Runnable work) {
     calls.add(work);
   }

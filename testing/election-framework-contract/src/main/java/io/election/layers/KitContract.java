@@ -125,6 +125,24 @@ public abstract class KitContract {
   }
 
   @Test
+  void runThatATestTimesOutIsInterruptedAndAbandoned() {
+    FakeRun run = new FakeRun("slow", DUE);
+    job("slow")
+        .timeout(Duration.ofMinutes(30))
+        .schedule(
+            () -> {
+              run.timeOut();
+              seen.add("interrupted: " + Thread.currentThread().isInterrupted());
+              note();
+            });
+
+    assertThat(bean(FakeScheduler.class).fire(run)).isTrue();
+
+    assertThat(seen).containsExactly("interrupted: true", DUE + " 1 false");
+    assertThat(outcome("slow")).isEqualTo(Outcome.ABANDONED);
+  }
+
+  @Test
   void runThatLosesItsLeaseIsAbandoned() {
     FakeRun run = new FakeRun("lost", DUE);
     job("lost")

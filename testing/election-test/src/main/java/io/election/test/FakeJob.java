@@ -83,6 +83,11 @@ final class FakeJob implements LeaderScheduler.Builder {
   }
 
   @Override
+  public LeaderScheduler.Builder timeout(Duration limit) {
+    return step(job -> job.timeout(limit));
+  }
+
+  @Override
   public LeaderScheduler.Builder overlap() {
     return step(LeaderScheduler.Builder::overlap);
   }

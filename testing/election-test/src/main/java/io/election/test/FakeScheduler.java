@@ -52,7 +52,8 @@ public class FakeScheduler implements LeaderScheduler, TestKit.Scheduler {
   /**
    * Runs a job, and returns when the run has ended and the listeners have handled its {@link
    * JobRunEvent}. An exception of the job is passed on. {@link FakeRun#loseLease} during the run
-   * abandons it, so that its fence refuses the commit.
+   * abandons it, so that its fence refuses the commit, and {@link FakeRun#timeOut} also interrupts
+   * it.
    *
    * @param run names the job by its id, or a method like {@code Billing#sendInvoices}. In an
    *     application, the token is that of the election

@@ -28,6 +28,21 @@ class FakeRunTest {
   }
 
   @Test
+  void timeOutInterruptsOnlyTheRun() throws Exception {
+    FakeRun run = new FakeRun("billing", DUE);
+    assertThat(
+            run.include(
+                () -> {
+                  run.timeOut();
+                  return Thread.currentThread().isInterrupted();
+                }))
+        .isTrue();
+    run.timeOut();
+    assertThat(run.mayWork()).isFalse();
+    assertThat(Thread.interrupted()).isFalse();
+  }
+
+  @Test
   void doesNotOverlap() {
     assertThat(elections.runOnce("billing", DUE, () -> runs(DUE.plusSeconds(1)))).isTrue();
     assertThat(calls).isEmpty();

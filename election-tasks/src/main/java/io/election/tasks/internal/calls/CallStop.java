@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops one {@link GuardedCall} for an operator, at the application's stop, after a lost lease, or
- * for its subscriber. It interrupts the call's thread, or cancels its future or publisher (rules
- * R3, O8). Safe for use by any thread.
+ * Stops one {@link GuardedCall} for an operator, at its time limit, at the application's stop,
+ * after a lost lease, or for its subscriber. It interrupts the call's thread, or cancels its future
+ * or publisher (rules R3, O8). Safe for use by any thread.
  */
 public final class CallStop {
   private static final System.Logger LOG = QueuedLogger.create();
@@ -46,6 +46,8 @@ public final class CallStop {
   private volatile boolean isStopped;
   private volatile boolean isCancelled;
   private volatile boolean wantsInterrupt;
+  private volatile boolean hasTimedOut;
+  private volatile boolean hasCancelledResult;
 
   /** The call whose body this one is. */
   volatile @Nullable GuardedCall owner;
@@ -108,6 +110,28 @@ public final class CallStop {
       own.forEach(each -> awaitedBy.forget(each.call));
     }
     stop(own, true);
+  }
+
+  /** J29: stops a run and its inner calls. No drain waits for them, since they may never end. */
+  public void byTimeLimit() {
+    isStopped = true;
+    hasTimedOut = true;
+    List<CallStop> own = atWork(each -> each.outermost.equals(call));
+    stop(own, true);
+    LeaderCalls awaitedBy = call.awaitedBy;
+    if (awaitedBy != null) {
+      awaitedBy.giveUp(hold -> hold instanceof GuardedCall each && each.outermost.equals(call));
+    }
+  }
+
+  /** Returns whether it was stopped at its time limit. */
+  public boolean hasTimedOut() {
+    return hasTimedOut;
+  }
+
+  /** Returns whether a stop has cancelled a future or publisher of the call or of an inner one. */
+  public boolean hasCancelledResult() {
+    return hasCancelledResult;
   }
 
   /** O12: ends a call that its subscriber has cancelled after a delay, since its work may go on. */
@@ -223,6 +247,11 @@ public final class CallStop {
     thread = Thread.currentThread();
     depth = CallScope.depth();
     AT_WORK.add(this);
+    if (hasTimedOut) {
+      // The limit has passed on the way to this thread.
+      clearsInterrupt = true;
+      interrupt();
+    }
     return this::leave;
   }
 
@@ -290,6 +319,7 @@ public final class CallStop {
       forgetCancellation();
     }
     if (action != null) {
+      call.outermost.stop.hasCancelledResult = true;
       DaemonThreads.withoutInheritedValues("election-call-stop", action).start();
     }
     GuardedCall several = whole;

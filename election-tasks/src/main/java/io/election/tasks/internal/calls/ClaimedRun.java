@@ -10,8 +10,10 @@ import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.RunLease;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,10 +25,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClaimedRun implements CallLease {
 
+  private enum Phase {
+    IN_TIME,
+    ENDED_IN_TIME,
+    TIMED_OUT
+  }
+
   final String job;
   final Claim claim;
 
   private final RunLease lease;
+  private final long beganNanos;
+  private final long limitNanos;
+  private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.IN_TIME);
   private final LongSupplier clock;
   private final Consumer<FenceStore> usedFences;
 
@@ -47,13 +58,20 @@ public final class ClaimedRun implements CallLease {
   /**
    * Describes a run that begins.
    *
+   * @param timeout zero if it has no time limit
    * @param usedFences hears of the table that has to exclude this run if it is abandoned
    */
   public ClaimedRun(
-      String job, JobEvent.Started started, LongSupplier clock, Consumer<FenceStore> usedFences) {
+      String job,
+      JobEvent.Started started,
+      Duration timeout,
+      LongSupplier clock,
+      Consumer<FenceStore> usedFences) {
     this.job = job;
     this.claim = started.claim();
     this.lease = started.lease();
+    this.beganNanos = started.atNanos();
+    this.limitNanos = timeout.toNanos();
     this.clock = clock;
     this.usedFences = usedFences;
   }
@@ -84,8 +102,21 @@ public final class ClaimedRun implements CallLease {
     return lease.equals(other);
   }
 
+  /** J29: returns whether it has reached its time limit before its end. A true answer stays. */
+  public boolean hasTimedOut() {
+    if (limitNanos > 0 && clock.getAsLong() - beganNanos >= limitNanos) {
+      timeOut();
+    }
+    return phase.get() == Phase.TIMED_OUT;
+  }
+
+  /** Lets it reach its time limit now, unless it has ended. */
+  public void timeOut() {
+    phase.compareAndSet(Phase.IN_TIME, Phase.TIMED_OUT);
+  }
+
   boolean isAbandoned() {
-    return isAbandoned || lease.isAbandoned() || !keepsLease.getAsBoolean();
+    return isAbandoned || hasTimedOut() || lease.isAbandoned() || !keepsLease.getAsBoolean();
   }
 
   boolean hasLease() {
@@ -162,6 +193,9 @@ public final class ClaimedRun implements CallLease {
     if (hasStopped || (wasRefused && CallDenial.refusalIn(failure) != null)) {
       abandon();
     }
+    if (!hasTimedOut()) {
+      phase.compareAndSet(Phase.IN_TIME, Phase.ENDED_IN_TIME);
+    }
     hasEnded = true;
     return isAbandoned();
   }
@@ -202,7 +236,11 @@ public final class ClaimedRun implements CallLease {
         job.check(connection);
         if (run.isAbandoned()) {
           throw new NotLeaderException(
-              "the run of job " + run.job + " was abandoned", null, Reason.LEASE_LOST);
+              "the run of job "
+                  + run.job
+                  + (run.hasTimedOut() ? " has reached its time limit" : " was abandoned"),
+              null,
+              Reason.LEASE_LOST);
         } else if (!run.hasLease()) {
           checkLapsed(connection);
         }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,16 @@ public final class LeaderCalls {
   /** No later drain waits for this call. */
   public void forget(DrainHold hold) {
     underWay.remove(hold);
+  }
+
+  /** No drain waits for these calls, not even one that has begun. */
+  public void giveUp(Predicate<DrainHold> matches) {
+    for (DrainHold hold : underWay()) {
+      if (matches.test(hold)) {
+        forget(hold);
+        hold.release();
+      }
+    }
   }
 
   void decided() {

@@ -171,11 +171,21 @@ public final class JobAdmin {
         id,
         election(id).orElseThrow(),
         record.schedule(),
-        RetryMark.hideIn(record),
+        withCause(RetryMark.hideIn(record), spec(id)),
         (run == null || driven == null) ? null : !driven.hasExpired(run),
         problem != null,
         JobActions.obstacleToRun(record, spec(id)).isEmpty(),
         problem);
+  }
+
+  /** J29: the stored text cannot say that a run has timed out. */
+  private static JobRecord withCause(JobRecord record, @Nullable JobSpec spec) {
+    JobRecord.Result result = record.result();
+    return result != null && spec != null && spec.hasTimedOut(result)
+        ? record.withResult(
+            new JobRecord.Result(result.outcome(), result.duration(), spec.timeoutCause()),
+            Instant.MIN)
+        : record;
   }
 
   /** Rule J12 needs the job's declaration, so this is an estimate by the wall clock. */

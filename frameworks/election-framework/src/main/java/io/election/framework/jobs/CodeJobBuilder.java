@@ -32,6 +32,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
   private Duration catchUp = JobSpec.USUAL_CATCH_UP;
   private int retries;
   private @Nullable Duration retryDelay;
+  private @Nullable Duration timeout;
   private boolean overlap;
   private boolean runOnLeadership;
 
@@ -144,6 +145,12 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
   }
 
   @Override
+  public CodeJobBuilder timeout(Duration limit) {
+    timeout = Objects.requireNonNull(limit, "limit");
+    return this;
+  }
+
+  @Override
   public CodeJobBuilder overlap() {
     overlap = true;
     return this;
@@ -165,6 +172,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
       throw refusal("only a cron expression has a zone");
     }
     ZoneId in = Objects.requireNonNullElseGet(zone, ZoneId::systemDefault);
+    Duration limit = timeout;
     JobSpec spec =
         new JobSpec(
             JobSpec.storableKey(id),
@@ -176,7 +184,10 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
             retries,
             overlap,
             true,
-            runOnLeadership);
+            runOnLeadership,
+            limit == null
+                ? Duration.ZERO
+                : checked("", () -> JobDeclaration.timeout(limit, overlap)));
     Duration delay = retryDelay;
     CodeJob job =
         new CodeJob(

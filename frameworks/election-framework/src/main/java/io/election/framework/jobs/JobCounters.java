@@ -42,7 +42,9 @@ final class JobCounters implements JobMetrics.Runs {
       case JobEvent.Failed _ -> failed.incrementAndGet();
       case JobEvent.Abandoned _, JobEvent.Stopped _ -> abandoned.incrementAndGet();
       case JobEvent.Lost lost when lost.isByOperator() -> abandoned.incrementAndGet();
+      case JobEvent.TimedOut run when !run.wasAbandoned() -> abandoned.incrementAndGet();
       case JobEvent.Lost _,
+          JobEvent.TimedOut _,
           JobEvent.Started _,
           JobEvent.StartedUnrecorded _,
           JobEvent.Refused _,

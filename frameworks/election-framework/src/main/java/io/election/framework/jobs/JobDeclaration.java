@@ -7,6 +7,7 @@ import io.election.member.keys.StartRefusedException;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,8 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads the {@link JobOptions} of a guarded method. */
 public final class JobDeclaration {
 
+  static final String NO_TIMEOUT_WITH_OVERLAP =
+      "runs that overlap share one lease, so they cannot have a timeout; remove one of the two";
+
   private static final int MOST_RETRIES = 100;
-  private static final Duration LONGEST_RETRY_DELAY = Duration.ofDays(365);
+  private static final Duration LONGEST_TIME = Duration.ofDays(365);
 
   private JobDeclaration() {}
 
@@ -54,7 +58,10 @@ public final class JobDeclaration {
           retries(options.retries()),
           options.overlap(),
           true,
-          options.runOnLeadership());
+          options.runOnLeadership(),
+          time("timeout", options.timeout(), keys)
+              .map(limit -> timeout(limit, options.overlap()))
+              .orElse(Duration.ZERO));
     } catch (IllegalArgumentException wrong) {
       throw new StartRefusedException(
           wrong, "@JobOptions on %s cannot be used: %s", method, wrong.getMessage());
@@ -64,25 +71,42 @@ public final class JobDeclaration {
   /** Returns the delay of options that {@link #of} has accepted; zero if there is none. */
   public static Duration retryDelay(
       @Nullable JobOptions options, Function<String, Optional<String>> keys) {
-    String text =
-        options == null ? "" : NameTemplate.expandText(options.retryDelay(), keys).strip();
-    if (options == null || text.isEmpty()) {
-      return Duration.ZERO;
-    }
-    Duration delay;
+    return options == null
+        ? Duration.ZERO
+        : time("retryDelay", options.retryDelay(), keys)
+            .map(delay -> retryDelay(delay, options.retries()))
+            .orElse(Duration.ZERO);
+  }
+
+  private static Optional<Duration> time(
+      String option, String written, Function<String, Optional<String>> keys) {
+    String text = NameTemplate.expandText(written, keys).strip();
     try {
-      delay = DurationFormat.parseAnyLength(text);
+      return text.isEmpty() ? Optional.empty() : Optional.of(DurationFormat.parseAnyLength(text));
     } catch (IllegalArgumentException wrong) {
       throw new IllegalArgumentException(
-          "retryDelay = '" + text + "' is no duration like 30s, 5m or 1h", wrong);
+          option + " = '" + text + "' is no duration like 30s, 5m or 1h", wrong);
     }
-    return retryDelay(delay, options.retries());
+  }
+
+  private static void checkRange(String option, Duration time) {
+    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(LONGEST_TIME) > 0) {
+      throw new IllegalArgumentException(option + " = " + time + " is not from 1 ms to 365 days");
+    }
+  }
+
+  /** Returns the limit in the precision of a record. */
+  static Duration timeout(Duration limit, boolean overlap) {
+    checkRange("timeout", limit);
+    if (overlap) {
+      throw new IllegalArgumentException(NO_TIMEOUT_WITH_OVERLAP);
+    }
+    return limit.truncatedTo(ChronoUnit.MILLIS);
   }
 
   static Duration retryDelay(Duration delay, int retries) {
-    if (delay.compareTo(Duration.ofMillis(1)) < 0 || delay.compareTo(LONGEST_RETRY_DELAY) > 0) {
-      throw new IllegalArgumentException("retryDelay = " + delay + " is not from 1 ms to 365 days");
-    } else if (retries == 0) {
+    checkRange("retryDelay", delay);
+    if (retries == 0) {
       throw new IllegalArgumentException("retryDelay repeats nothing, since retries is 0");
     }
     return delay;

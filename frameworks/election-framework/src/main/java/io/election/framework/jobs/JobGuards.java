@@ -109,6 +109,14 @@ public final class JobGuards implements AutoCloseable {
           "job %s fires more than once a second, so its next firing would replace each retry; remove retryDelay",
           declared.method());
     }
+    if (declared.hasTimeout() && (declared.mayOverlap() || !timer.hasRecord())) {
+      throw new StartRefusedException(
+          "@JobOptions on %s cannot be used: %s",
+          declared.method(),
+          declared.mayOverlap()
+              ? JobDeclaration.NO_TIMEOUT_WITH_OVERLAP
+              : "its timers have no record, so remove timeout, or schedule it with LeaderScheduler");
+    }
     JobSpec other = ids.putIfAbsent(key(declared), declared);
     if (other != null) {
       throw new StartRefusedException(

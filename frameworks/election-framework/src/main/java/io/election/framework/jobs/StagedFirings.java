@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.LeaderCall;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
+import io.election.api.internal.TestKit;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.internal.calls.GuardedCall;
@@ -55,7 +56,9 @@ public final class StagedFirings {
         job.catchUp(),
         0,
         job.mayOverlap(),
-        job.firesOnDemand());
+        job.firesOnDemand(),
+        false,
+        job.timeout());
   }
 
   /** Runs the job that a call describes, passes its failure on, and returns whether it ran. */
@@ -89,6 +92,9 @@ public final class StagedFirings {
         call -> {
           job.onRun(later -> {});
           call.describeAs(described);
+          if (described instanceof TestKit.Run fake) {
+            fake.timeOutBy(() -> job.timeOut(call));
+          }
           begun.complete(call);
         });
     try {

@@ -76,6 +76,12 @@ final class JobLedger {
         .values()
         .forEach(ledger -> ledger.running.forEach(other -> checkAlone(run, other)));
     checkOnce(run);
+    world.require(
+        running.stream()
+                .filter(other -> other.replica.equals(run.replica) && other.isReportedAtLimit)
+                .count()
+            < 3,
+        "Limited: runs pile up beyond their limit");
     long grace = run.plan.spec().schedule().isFrequent() ? JobWorld.TTL : 0;
     world.require(run.askedAt - grace <= pausedAt, "Paused: a run begins during a pause");
     if (fencedOutTokens.contains(run.call.token()) && run.replica.enters.equals(world.shop)) {
@@ -109,6 +115,12 @@ final class JobLedger {
         || !run.exemptions.isEmpty()
         || !Collections.disjoint(other.exemptions, Set.of(Exemption.FREED, Exemption.RESTORED))) {
       return;
+    } else if (other.isBeyondLimit()) {
+      world.require(
+          other.due != run.due
+              || (!other.replica.equals(run.replica)
+                  && other.exemptions.contains(Exemption.ISOLATED)),
+          "Limited: a retry runs beside the code of its firing");
     } else if (other.replica.equals(run.replica) && !run.plan.isRunOnce()) {
       world.require(run.plan.spec().mayOverlap(), "Alone: two runs overlap in one replica");
     } else {
@@ -183,6 +195,13 @@ final class JobLedger {
       explain(left.first(), left.last());
     } else if (event instanceof JobEvent.Stopped stopped) {
       explain(stopped.claim().due(), stopped.claim().due());
+    } else if (event instanceof JobEvent.TimedOut limit) {
+      explain(limit.claim().due(), limit.claim().due());
+      for (JobRun run : runsOf(limit.claim())) {
+        world.require(run.isBeyondLimit(), "Limited: a run is stopped before its limit");
+        world.require(!run.isReportedAtLimit, "Limited: a run is reported twice");
+        run.isReportedAtLimit = true;
+      }
     } else if (event instanceof JobEvent.Abandoned run) {
       explainAbandoned(run.claim(), run.mayOverlap());
       if (replica.enters.equals(world.billing)) {
@@ -203,6 +222,10 @@ final class JobLedger {
                           || run.exemptions.contains(Exemption.RESTORED)),
           "Alone: a run is abandoned while its lease is valid");
     }
+  }
+
+  private List<JobRun> runsOf(Claim claim) {
+    return runs.stream().filter(run -> run.claim != null && run.claim.equals(claim)).toList();
   }
 
   private void explain(Instant first, Instant last) {
@@ -233,6 +256,14 @@ final class JobLedger {
         "Truthful: half a run counts as a success");
     if (before != null && before.run() != null && record.run() == null) {
       leaseEnded(before, record, writer);
+    }
+    if (writer != null
+        && record.result() != null
+        && !record.result().equals(before == null ? null : before.result())) {
+      // Other work may begin once the record shows that a run has timed out.
+      runsOf(record.claim()).stream()
+          .filter(run -> run.plan.spec().hasTimedOut(record.result()))
+          .forEach(run -> run.isAbandoned = true);
     }
     if (writer == null) {
       pausedAt = record.paused() ? Math.min(pausedAt, world.now) : Long.MAX_VALUE;

@@ -94,6 +94,12 @@ record JobPlan(String ledger, JobSpec spec, long period, Duration retryDelay, bo
     return new JobPlan(ledger, retrying, period, Duration.ofMillis(delay), isInCode);
   }
 
+  /** It must follow the other options. */
+  JobPlan limitedTo(long millis) {
+    return new JobPlan(
+        ledger, spec.withTimeout(Duration.ofMillis(millis)), period, retryDelay, isInCode);
+  }
+
   JobPlan inCode() {
     return new JobPlan(ledger, spec, period, retryDelay, true);
   }

@@ -42,9 +42,14 @@ final class JobRun {
   /** Whether the method returns at once, and an inner future does the work. */
   boolean endsInInnerCall;
 
+  /** Whether its code ends at its next step after a stop. No real thread is interrupted. */
+  boolean heedsInterrupt;
+
   boolean isAbandoned;
+  boolean isReportedAtLimit;
   int commits;
 
+  private final long beganNanos;
   private final JobWorld world;
   private final JobLedger ledger;
   private final Runnable freeThread;
@@ -67,6 +72,7 @@ final class JobRun {
     this.working = call;
     this.lease = started == null ? null : started.lease();
     this.claim = started == null ? null : started.claim();
+    this.beganNanos = started == null ? 0 : started.atNanos();
     this.askedAt = askedAt;
     this.began = world.now;
     this.due = call.due().orElseThrow().toEpochMilli();
@@ -91,10 +97,33 @@ final class JobRun {
       call.end();
     }
     replica.process.later(0, this::raiseFence);
+    if (plan.spec().hasTimeout()) {
+      // A replica that wakes from a freeze needs one more look.
+      replica.process.later(
+          plan.spec().timeout().toMillis() * 103 / 100,
+          () -> replica.process.later(500, this::requireStopped));
+    }
+  }
+
+  private void requireStopped() {
+    if (ledger.running.contains(this)) {
+      world.require(call.stops().isStopped(), "Limited: a run is not interrupted at its limit");
+      world.require(
+          isReportedAtLimit || exemptions.contains(Exemption.FREED),
+          "Limited: a run is not reported at its limit");
+    }
+  }
+
+  boolean isBeyondLimit() {
+    return plan.spec().hasTimeout()
+        && replica.process.nanos() - beganNanos >= plan.spec().timeout().toNanos();
   }
 
   boolean hasLease() {
-    return lease != null && lease.isValid(replica.process.nanos()) && !lease.isAbandoned();
+    return lease != null
+        && lease.isValid(replica.process.nanos())
+        && !lease.isAbandoned()
+        && !isBeyondLimit();
   }
 
   /**
@@ -132,7 +161,7 @@ final class JobRun {
   }
 
   private void step() {
-    if (asksMayWork && !working.mayWork()) {
+    if ((heedsInterrupt && call.stops().isStopped()) || (asksMayWork && !working.mayWork())) {
       end(Outcome.ABANDONED, null);
     } else if (callsInnerMethod && !plan.isRunOnce() && !innerCallRuns()) {
       // The lease may be back when the exception has left the job.
@@ -164,6 +193,7 @@ final class JobRun {
       refused(refused);
       return;
     }
+    world.require(!isBeyondLimit(), "Limited: the fence is open after the limit");
     replica.process.later(
         world.random.nextLong(Math.min(length, longestStep) / 2 + 1),
         () -> {
@@ -178,7 +208,12 @@ final class JobRun {
 
   private void refused(Exception refusal) {
     world.require(!hasLease() || !exemptions.isEmpty(), "Fenced: a healthy run cannot commit");
-    end(Outcome.ABANDONED, refusal);
+    if (isBeyondLimit() && !heedsInterrupt && world.now < began + length) {
+      world.fences.endTransaction(this);
+      work();
+    } else {
+      end(Outcome.ABANDONED, refusal);
+    }
   }
 
   private void goOn() {
@@ -194,7 +229,7 @@ final class JobRun {
   private void end(Outcome truth, Throwable failure) {
     world.trace(() -> replica + " ends " + plan.ledger() + " " + due + " " + truth);
     world.fences.endTransaction(this);
-    ledger.end(this, truth);
+    ledger.end(this, isBeyondLimit() ? Outcome.ABANDONED : truth);
     working.end(failure);
     freeThread.run();
   }

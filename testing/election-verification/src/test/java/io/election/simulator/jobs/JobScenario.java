@@ -58,6 +58,11 @@ enum JobScenario {
   ADDITIONS,
   /** Each replica has its own zone, for a job that is due once or many times in their distance. */
   ZONES,
+  /**
+   * Like FAILURES, for a job with a time limit, whose runs often outlast it and ignore their
+   * interrupt.
+   */
+  LIMITS,
   /** A cron job and an interval job share one or two threads, under the faults of all others. */
   EVERYTHING;
 
@@ -76,6 +81,7 @@ enum JobScenario {
             FAILURES,
             OPTIONS,
             NAMESAKES,
+            LIMITS,
             EVERYTHING)
         .contains(this);
   }
@@ -93,7 +99,8 @@ enum JobScenario {
           case STARVED -> Set.of(JobFault.BUSY_THREAD);
           case FREQUENT, CHANGES, RENAMES, MOVES, OPTIONS, NAMESAKES, TENANTS ->
               Set.of(JobFault.PAUSE);
-          case OPERATORS, FAILURES -> Set.of(JobFault.PAUSE, JobFault.RUN_NOW, JobFault.ABANDON);
+          case OPERATORS, FAILURES, LIMITS ->
+              Set.of(JobFault.PAUSE, JobFault.RUN_NOW, JobFault.ABANDON);
           case RUN_ONCE -> Set.of(JobFault.PAUSE, JobFault.ABANDON);
           case RESTORES -> Set.of(JobFault.RESTORE);
           case REFUSALS -> Set.of(JobFault.REFUSAL, JobFault.PAUSE, JobFault.CRASH);

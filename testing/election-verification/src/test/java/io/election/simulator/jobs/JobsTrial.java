@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Runs jobs on three replicas, with the product's machine, driver, call and fence (rules J1 to J21,
+ * Runs jobs on three replicas, with the product's machine, driver, call and fence (rules J1 to J32,
  * X4). The faults end after a while, and each job must then run again. {@link JobLedger} judges as
  * a user would.
  */
@@ -48,6 +48,8 @@ public final class JobsTrial {
   /** The jobs that were added while the trial ran, each with that time. */
   private final Map<JobPlan, Long> added = new LinkedHashMap<>();
 
+  private long seenPausedAt;
+
   JobsTrial(JobScenario scenario, Demand demand, boolean haveRecords, long seed) {
     this.demand = demand;
     this.scenario = scenario;
@@ -68,6 +70,11 @@ public final class JobsTrial {
           case DEPLOYMENTS, OUTAGES, MIXED, STARVED, REFUSALS, RENAMES, ADDITIONS -> List.of(cron);
           case FAILURES -> List.of(withOptions(cron).retryingFailures(random.nextInt(1, 4), 500));
           case FAULTS, OPERATORS, RESTORES, MOVES, OPTIONS -> List.of(withOptions(cron));
+          case LIMITS ->
+              List.of(
+                  (random.nextInt(4) == 0 ? JobPlan.rate("job", period) : cron)
+                      .retryingFailures(random.nextInt(3), 500L * random.nextInt(2))
+                      .limitedTo(random.nextLong(300, 8_000)));
           case NAMESAKES -> List.of(withOptions(cron), cron.namesake());
           case ZONES -> List.of(inZone(0));
           case CHANGES -> List.of(JobPlan.cron("job", 2 * period));
@@ -309,6 +316,17 @@ public final class JobsTrial {
     if (scenario == JobScenario.OPERATORS && world.now < FAULTS_END && random.nextInt(15) == 0) {
       run.length = END;
     }
+    if (scenario == JobScenario.LIMITS) {
+      long limit = run.plan.spec().timeout().toMillis();
+      run.heedsInterrupt = random.nextInt(3) == 0;
+      run.length =
+          switch (random.nextInt(world.now < FAULTS_END ? 4 : 1)) {
+            case 0 -> random.nextLong(Math.min(limit, longestRun));
+            case 1 -> limit + random.nextLong(-3, 4);
+            case 2 -> limit + random.nextLong(period);
+            default -> random.nextLong(100_000);
+          };
+    }
     checkTiming(run, world.ledger("job"));
   }
 
@@ -337,6 +355,9 @@ public final class JobsTrial {
 
   private void watch() {
     JobLedger ledger = world.ledger("job");
+    JobRecord stored = world.store.record("shop/job");
+    seenPausedAt = stored != null && stored.paused() ? world.now : seenPausedAt;
+    ledger.running.stream().filter(run -> run.isReportedAtLimit).forEach(this::checkMakesWay);
     for (JobReplica replica : world.replicas) {
       if (!replica.hasRecords || replica.isStopping) {
         continue;
@@ -356,6 +377,23 @@ public final class JobsTrial {
         checkPrompt(replica, ledger);
       }
     }
+  }
+
+  /** A timed-out run may keep its lease only while no further firing is due. */
+  private void checkMakesWay(JobRun run) {
+    JobRecord record = world.store.record("shop/job");
+    JobReplica runner = run.replica;
+    long since =
+        Math.max(
+            Math.max(runner.steadySince, run.began + run.plan.spec().timeout().toMillis()),
+            Math.max(runner.cutUntil, runner.isolatedUntil));
+    world.require(
+        world.now - Math.max(since, seenPausedAt) < 2 * JobWorld.TTL
+            || record.run() == null
+            || !run.claim.equals(record.claim())
+            || record.nextDue() == null
+            || runner.process.millis() - record.nextDue().toEpochMilli() < 2 * JobWorld.TTL,
+        "Limited: a timed-out run keeps the next firing from running");
   }
 
   private long lastClaimed() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobSpec;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ class RunOnLeadershipTest extends JobStage {
             0,
             false,
             true,
-            true),
+            true,
+            Duration.ZERO),
         plan.period());
   }
 

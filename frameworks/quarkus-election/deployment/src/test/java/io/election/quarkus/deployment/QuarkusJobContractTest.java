@@ -72,6 +72,13 @@ class QuarkusJobContractTest extends DemandedJobContract {
     }
 
     @Scheduled(cron = "0 0 0 1 1 *", timeZone = "UTC")
+    @LeaderOnly(LIMITED)
+    @JobOptions(id = ID, retries = 1, timeout = "${limit:300ms}")
+    void limited() {
+      onRun(LIMITED);
+    }
+
+    @Scheduled(cron = "0 0 0 1 1 *", timeZone = "UTC")
     @LeaderOnly(CALLED)
     @JobOptions(id = ID)
     @Override

@@ -24,6 +24,8 @@ class WrongJobOptionsTest {
                       .satisfiesExactlyInAnyOrder(
                           line ->
                               assertThat(line).contains("Job#run cannot be used: catchUp = 'soon'"),
+                          line ->
+                              assertThat(line).contains("Job#proceeds", "cannot have a timeout"),
                           line -> assertThat(line).contains("Job#other cannot be used: retries")));
 
   @Singleton
@@ -37,6 +39,11 @@ class WrongJobOptionsTest {
     @LeaderOnly
     @JobOptions(retries = -1)
     void other() {}
+
+    @Scheduled(every = "1h", concurrentExecution = Scheduled.ConcurrentExecution.PROCEED)
+    @LeaderOnly
+    @JobOptions(timeout = "1h")
+    void proceeds() {}
   }
 
   @Test

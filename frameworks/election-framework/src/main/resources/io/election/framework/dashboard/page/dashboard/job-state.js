@@ -17,6 +17,8 @@ const LATER = new Map([
   ['FAILED', ['bad', 'Abandoned, failed later']],
 ]);
 
+const TIMED_OUT = 'the run reached its time limit';
+
 export const isTrouble = ({ kind }) => KINDS.get(kind)?.[0] === 'bad';
 
 export function relative(instant, now) {
@@ -58,7 +60,8 @@ function since({ recorded, failed, missed, hasRecovered, finishedLater, running,
 
 /** "31 s on web-1", "retry, abandoned on web-1". */
 export function lastRunInWords({ lastRun, running, result }) {
-  const took = result && !running ? `${result.outcome === 'ABANDONED' ? 'abandoned' : duration(result.durationMs)} ` : '';
+  const abandoned = result?.error?.startsWith(TIMED_OUT) ? 'timed out' : 'abandoned';
+  const took = result && !running ? `${result.outcome === 'ABANDONED' ? abandoned : duration(result.durationMs)} ` : '';
   return `${lastRun.attempt > 1 ? `retry${took ? ',' : ''} ` : ''}${took}on ${shown(lastRun.replica)}`;
 }
 
