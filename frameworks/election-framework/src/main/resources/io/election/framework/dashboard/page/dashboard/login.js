@@ -80,7 +80,7 @@ class Login {
   /** Loads the page anew from a server that answers. Without one, the browser would show its own error. */
   async #logOut(otherPage) {
     this.#declined = true;
-    this.#set(null, null);
+    this.#authorization = null;
     [...document.body.children].forEach((part) => part.toggleAttribute('hidden', true));
     const options = { cache: 'no-store', credentials: 'omit', redirect: 'manual', signal: AbortSignal.timeout(PAGE_MS) };
     if (await fetch(location.href, options).then(({ status }) => status < 500, () => false)) {
