@@ -28,7 +28,7 @@
   </Match>
   <!-- A BargingMonitor guards these fields. SpotBugs does not know that lock. -->
   <Match>
-    <Class name="~io\.election\..*\.(AsyncQueue|BargingMonitor|LogQueue|NameLock|EventDispatcher|ScheduledJob|StoredHistories|JobDispatcher|KeySweep|DemandedNames|CallWorkers|DatabaseThreads|SharedWrites)(\$.*)?"/>
+    <Class name="~io\.election\..*\.(AsyncQueue|BargingMonitor|LogQueue|NameLock|EventDispatcher|ScheduledJob|JobListeners|StoredHistories|JobDispatcher|KeySweep|DemandedNames|CallWorkers|DatabaseThreads|SharedWrites)(\$.*)?"/>
     <Bug code="AT"/>
   </Match>
   <!-- Handles write these fields. -->

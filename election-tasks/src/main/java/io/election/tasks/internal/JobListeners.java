@@ -32,9 +32,6 @@ public final class JobListeners {
   /** Successes and skipped firings get only half of the places, so they displace no trouble. */
   static final int MOST_WAITING = 10_000;
 
-  /** The name of the thread. */
-  public static final String THREAD = "election-job-events";
-
   /** A call that lasts this long is reported, and so are dropped events once in this time. */
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -78,7 +75,7 @@ public final class JobListeners {
     this.platform = platform;
     this.container = container;
     this.quietUntilNanos = platform.nanos();
-    this.wake = platform.loop(THREAD, this::deliverNext);
+    this.wake = platform.loop("election-job-events", this::deliverNext);
   }
 
   /** Returns listeners with a real thread. */

@@ -30,9 +30,9 @@ final class JobEventPublisher {
   private final List<Collection<ApplicationListener<?>>> known = new ArrayList<>();
 
   /** The number of listeners when they were last seen to accept no success. */
-  private volatile int deafListeners = -1;
+  private volatile int countWithoutUse = -1;
 
-  private int examinedListeners = -1;
+  private volatile int examinedCount = -1;
 
   private JobEventPublisher(ApplicationEventPublisher context) {
     this.context = context;
@@ -48,7 +48,7 @@ final class JobEventPublisher {
   }
 
   private boolean wants(JobRunEvent event) {
-    return !(event instanceof JobSucceeded) || known.isEmpty() || count() != deafListeners;
+    return !(event instanceof JobSucceeded) || known.isEmpty() || count() != countWithoutUse;
   }
 
   private int count() {
@@ -59,13 +59,13 @@ final class JobEventPublisher {
     // First, since this creates the lazy listeners of such an event.
     context.publishEvent(event);
     int count = count();
-    if (event instanceof JobSucceeded && count != examinedListeners) {
+    if (event instanceof JobSucceeded && count != examinedCount) {
       boolean isHeard =
           known.stream()
               .flatMap(all -> List.copyOf(all).stream())
               .anyMatch(JobEventPublisher::hearsSuccess);
-      deafListeners = isHeard ? -1 : count;
-      examinedListeners = count;
+      countWithoutUse = isHeard ? -1 : count;
+      examinedCount = count;
     }
   }
 

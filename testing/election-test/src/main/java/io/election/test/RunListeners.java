@@ -29,8 +29,9 @@ final class RunListeners {
   private Registration relay = () -> {};
 
   Registration subscribe(Consumer<? super JobRunEvent> listener) {
+    Objects.requireNonNull(listener, "listener");
     // Each subscription has its own identity.
-    Consumer<JobRunEvent> own = Objects.requireNonNull(listener, "listener")::accept;
+    Consumer<JobRunEvent> own = event -> listener.accept(event);
     listeners.add(own);
     return () -> listeners.remove(own);
   }
