@@ -4,27 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
+import io.election.process.HandOver;
 import io.election.process.NodeJar;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /** What the dashboard says while real nodes freeze, are removed and die, one after the other. */
 @Tag("long")
 class IncidentsIT {
-
-  private static final String[] TIMINGS = {
-    "-Delection.heartbeat-interval=200ms", "-Delection.timeout.min=3s", "-Delection.timeout.max=5s"
-  };
 
   @TempDir private Path profile;
   @TempDir private Path directory;
@@ -37,12 +38,23 @@ class IncidentsIT {
   @BeforeEach
   void start() {
     for (int id = 1; id <= ports.size(); id++) {
-      nodes.put(id, NodeJar.run(directory, NodeJar.node(id, ports, TIMINGS)));
+      start(id);
     }
     browser = InstalledBrowser.start(profile);
     page = new DashboardPage(browser);
     page.size(1280, 1310, 1);
     page.prefer(false, true);
+  }
+
+  private void start(int id) {
+    String[] settings = {
+      "-Delection.heartbeat-interval=200ms",
+      "-Delection.timeout.min=3s",
+      "-Delection.timeout.max=5s",
+      // Node 1 never leads, so it learns of each death from the heir.
+      "-Delection.priority=" + (id == 1 ? 0 : 1)
+    };
+    nodes.put(id, NodeJar.run(directory, NodeJar.node(id, ports, settings)));
   }
 
   @AfterEach
@@ -64,9 +76,102 @@ class IncidentsIT {
     theLeaderLosesItsMajority();
   }
 
+  @Test
+  void keepsWhatHappened() {
+    open(1);
+    page.await("all answer", page::summary, text -> text.endsWith("5 of 5 members answer"));
+
+    theTermChangesBeforeAHandOverIsConfirmed();
+    aHoldOutlastsTheLeader();
+    int last = theThirdDeathIsAnOutage();
+    thePageTurnsToARestartedNode(last);
+  }
+
+  private void theTermChangesBeforeAHandOverIsConfirmed() {
+    int leader = page.leader();
+    List<Integer> others = followers().subList(1, 3);
+    page.steer(others.get(0), "transfer");
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HandOver.to(others.get(1), client, url(leader));
+    }
+    page.leaderOtherThan(leader);
+
+    page.answer("yes");
+
+    page.await(
+        "success",
+        page::outcome,
+        text -> text.startsWith("Node " + others.get(0) + " was elected"));
+    page.leaderOtherThan(others.get(1));
+  }
+
+  private void aHoldOutlastsTheLeader() {
+    String urls = nodes.keySet().stream().map(this::url).collect(Collectors.joining(","));
+    String[] command = "run --election billing --ttl 15s -- sleep 600".split(" ");
+    try (LoggedProcess _ =
+        NodeJar.run(directory, Map.of("ELECTION_URL", urls), List.of(), command)) {
+      Supplier<String> since = () -> page.text("#elections [data-title=Since]");
+      String began = page.await("a hold", since, text -> text.contains(":"));
+      int leader = killTheLeader();
+      int next = page.leaderOtherThan(leader);
+      page.await(
+          "the new leader's list",
+          page::elections,
+          text ->
+              text.contains("Release")
+                  && !text.contains("The table is from")
+                  && !text.contains("not known yet"));
+
+      assertThat(since.get()).as("as node %d lists it", next).isEqualTo(began);
+      open(1);
+      page.await("a bound", since, text -> text.startsWith("before "));
+    }
+  }
+
+  /** Returns the last leader that died. */
+  private int theThirdDeathIsAnOutage() {
+    page.leaderOtherThan(killTheLeader());
+    int last = killTheLeader();
+    awaitHistory(text -> text.contains("Node " + last + " died. No new leader is known."));
+    page.await(
+        "some seconds without a leader",
+        () -> page.row(last),
+        row -> row.matches("(?s).*\\s([5-9]\\.\\d|\\d\\d) s ago.*"));
+
+    List.copyOf(nodes.keySet()).stream()
+        .filter(id -> !nodes.get(id).isAlive())
+        .forEach(this::start);
+
+    page.await("all answer", page::summary, text -> text.endsWith("5 of 5 members answer"));
+    awaitHistory(text -> text.contains("Node " + last + " died. Node 1 knew no leader for "));
+    return last;
+  }
+
+  private void thePageTurnsToARestartedNode(int restarted) {
+    if (page.leader() != restarted) {
+      page.steer(restarted, "transfer");
+      page.answer("yes");
+      awaitHistory(text -> text.contains("to node " + restarted + ", which was elected"));
+    }
+    browser.findElement(By.id("history-more")).click();
+    List<String> before = page.history().lines().filter(line -> line.contains("Term")).toList();
+
+    nodes.get(1).kill();
+
+    awaitHistory(text -> text.contains("Node " + restarted + " started."));
+    assertThat(page.history().lines()).containsAll(before);
+  }
+
+  private int killTheLeader() {
+    int leader = page.leader();
+    awaitHistory(text -> text.matches("(?s).*ode " + leader + "(, which)? was elected.*"));
+    nodes.get(leader).kill();
+    return leader;
+  }
+
   private void theLeaderFreezesInAHandOver() {
     int leader = page.leader();
-    page.steer(followers().get(0), "transfer");
+    page.steer(followers().get(1), "transfer");
     nodes.get(leader).signal("STOP");
     page.answer("yes");
     page.await("an end", page::outcome, text -> text.contains("was elected for term"));
@@ -135,7 +240,11 @@ class IncidentsIT {
   }
 
   private void open(int node) {
-    page.open("http://127.0.0.1:" + ports.get(node - 1) + "/");
+    page.open(url(node) + "/");
+  }
+
+  private String url(int node) {
+    return "http://127.0.0.1:" + ports.get(node - 1);
   }
 
   private void awaitHistory(Predicate<String> condition) {
