@@ -149,7 +149,7 @@ class CdiJobContractTest extends JobContract {
   @BeforeAll
   static void start() {
     System.setProperty(Context.INITIAL_CONTEXT_FACTORY, EjbServer.class.getName());
-    EjbServer.TIMERS.addAll(List.of(NEW_YEAR, NEW_YEAR, NEW_YEAR, NEW_YEAR));
+    EjbServer.TIMERS.addAll(List.of(NEW_YEAR, NEW_YEAR, NEW_YEAR, NEW_YEAR, NEW_YEAR));
     application =
         SHARED.start(
             List.of(Work.class, JobBackend.class, CdiContractTest.Registry.class),
