@@ -3,6 +3,7 @@ package io.election.contracts.lease;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.Leader;
 import io.election.api.LockNames;
@@ -62,7 +63,10 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
     return Duration.ofSeconds(1);
   }
 
-  /** Whether the backend implements {@link LeaseBackend#holders}, which partitions need. */
+  /**
+   * Whether the backend implements {@link LeaseBackend#holders}, which partitions need. If not, the
+   * tests of lists and partitions are reported as skipped.
+   */
   protected boolean listsHolders() {
     return true;
   }
@@ -168,8 +172,8 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
   void holdersUnderAPrefixAreListedWhileTheyRenew() throws LeaseException {
     if (!listsHolders()) {
       assertThatExceptionOfType(LeaseException.class).isThrownBy(() -> second.holders("o_é%/"));
-      return;
     }
+    assumeListsHolders();
     // The last four would match as a pattern of SQL, without regard to case, or as a range of keys.
     List<String> names = List.of("o_é%/1", "o_é%/workers/2/0", "oxéx/1", "O_É%/1", "o_é%", "o_é%0");
     List<Grant> grants = first.acquire(names, ada, ttl());
@@ -188,14 +192,17 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
 
   @Test
   void workersSharePartitions() throws Exception {
-    if (listsHolders()) {
-      SharedPartitions.run(
-          name ->
-              LeasedElections.on(clock -> server.connect(clock, LeaseNetwork.direct()))
-                  .name(name)
-                  .ttl(ttl())
-                  .open());
-    }
+    assumeListsHolders();
+    SharedPartitions.run(
+        name ->
+            LeasedElections.on(clock -> server.connect(clock, LeaseNetwork.direct()))
+                .name(name)
+                .ttl(ttl())
+                .open());
+  }
+
+  private void assumeListsHolders() {
+    assumeTrue(listsHolders(), "listsHolders() is false, so the backend supports no partitions");
   }
 
   @Test

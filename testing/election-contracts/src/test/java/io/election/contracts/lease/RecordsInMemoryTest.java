@@ -1,6 +1,7 @@
 package io.election.contracts.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.opentest4j.TestAbortedException;
 
 /** The rule for servers that only store records, on the simplest of them. */
 class RecordsInMemoryTest extends LeaseBackendContract {
@@ -39,6 +41,20 @@ class RecordsInMemoryTest extends LeaseBackendContract {
   private static List<Grant> acquire(RecordBackend backend, Owner owner, Duration ttl)
       throws LeaseException {
     return backend.acquire(List.of("billing"), owner, ttl);
+  }
+
+  @Test
+  void backendWithoutListsHasItsPartitionsSkippedAndNotPassed() {
+    LeaseBackendContract withoutLists =
+        new RecordsInMemoryTest() {
+          @Override
+          protected boolean listsHolders() {
+            return false;
+          }
+        };
+
+    assertThatExceptionOfType(TestAbortedException.class)
+        .isThrownBy(withoutLists::workersSharePartitions);
   }
 
   @Test

@@ -109,8 +109,9 @@ public abstract class ElectionStoreContract extends StoreTrial {
 
   /**
    * Whether Java code of this process syncs the record, which the JDK's flight recorder can watch;
-   * by default the same as {@link #hasRecordFile()}. If not, the tests of syncs are left out. The
-   * others still show that a save survives a kill, but not that it survives a power cut.
+   * by default the same as {@link #hasRecordFile()}. If not, the tests of syncs are left out with a
+   * warning. The others still show that a save survives a kill, but not that it survives a power
+   * cut.
    */
   protected boolean syncsInJava() {
     return hasRecordFile();
@@ -570,9 +571,13 @@ public abstract class ElectionStoreContract extends StoreTrial {
 
   /** A test with nothing to watch would count as passed, so none is generated. */
   private Stream<DynamicTest> ifSyncsInJava(Executable test) {
-    return syncsInJava()
-        ? Stream.of(dynamicTest("as the flight recorder shows", test))
-        : Stream.empty();
+    if (syncsInJava()) {
+      return Stream.of(dynamicTest("as the flight recorder shows", test));
+    }
+    System.err.println(
+        getClass().getSimpleName()
+            + " leaves out a test of syncs, because syncsInJava() is false; nothing here shows that a save survives a power cut");
+    return Stream.empty();
   }
 
   /** Something that happens to the record of an open store. */
