@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>engine.etcd</module.name>
-    <slow.tests>CompanyProxyTest,EtcdFollowersTest,EtcdGuestTest,EtcdHoldingsTest,EtcdHostsTest,EtcdJobsTest,EtcdLeaseTest,EtcdLeasesTest,EtcdMarksTest,EtcdPackingTest,EtcdProxyTest,EtcdRecoveryTest,EtcdThreadsTest,EtcdCompactionTest</slow.tests>
+    <slow.tests>CompanyProxyTest,EtcdFollowersTest,EtcdGuestTest,EtcdHoldingsTest,EtcdHostsTest,EtcdJobsTest,EtcdLateWritesTest,EtcdLeaseTest,EtcdLeasesTest,EtcdMarksTest,EtcdPackingTest,EtcdProxyTest,EtcdRecoveryTest,EtcdThreadsTest,EtcdCompactionTest</slow.tests>
     <medium.tests>OldEtcdTest</medium.tests>
   </properties>
 
