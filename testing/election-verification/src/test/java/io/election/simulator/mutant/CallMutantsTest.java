@@ -2,13 +2,10 @@ package io.election.simulator.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,8 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The checker of data catches the mutants that name it. They need a framework and a database, so
- * each runs in a JVM with the class path of the starter's tests. {@code .ci/long mutants} writes
- * that class path.
+ * each runs in a JVM with the class path of the starter's tests.
  */
 @Tag("long")
 class CallMutantsTest {
@@ -27,8 +23,7 @@ class CallMutantsTest {
   /** Some of the bugs show only if a thread wins a race. */
   private static final int PLAYS = 100;
 
-  private static final Path STARTER =
-      Modules.verification().resolve("../../frameworks/election-spring-boot-starter/target");
+  private static final String STARTER = "frameworks/election-spring-boot-starter";
 
   static List<Mutant> ofCalls() {
     return Mutant.all().stream().filter(mutant -> mutant.seenBy().startsWith(JUDGE)).toList();
@@ -37,49 +32,23 @@ class CallMutantsTest {
   @ParameterizedTest
   @MethodSource("ofCalls")
   @Timeout(900)
-  void breaksTheInvariantThatItNames(Mutant mutant, @TempDir Path classes) throws Exception {
-    assertThat(STARTER.resolve("test-classpath.txt")).as("written by .ci/long mutants").exists();
-    for (Map.Entry<String, byte[]> compiled : MutantCompiler.compile(mutant).entrySet()) {
-      Path file = classes.resolve(compiled.getKey().replace('.', '/') + ".class");
-      Files.createDirectories(file.getParent());
-      Files.write(file, compiled.getValue());
-    }
+  void breaksTheInvariantThatItNames(Mutant mutant, @TempDir Path directory) throws Exception {
     String[] invariantAndCase = mutant.seenBy().substring(JUDGE.length()).split(" ", 2);
+    String cases = String.join(",", Collections.nCopies(PLAYS, invariantAndCase[1]));
+    Path report = directory.resolve("report.txt");
 
-    List<String> report = replay(classes, invariantAndCase[1]);
+    MutantProcess replay =
+        MutantProcess.run(
+            mutant,
+            STARTER,
+            directory,
+            "-Dcombinations.only=" + cases,
+            "io.election.layers.calls.Replay",
+            "org.acme.SpringCombinationsTest",
+            report.toString());
 
-    assertThat(report).anyMatch(line -> line.contains(": " + invariantAndCase[0] + ":"));
-  }
-
-  private static List<String> replay(Path classes, String combination)
-      throws IOException, InterruptedException {
-    Path report = classes.resolve("report.txt");
-    Path log = classes.resolve("log.txt");
-    String classPath =
-        String.join(
-            File.pathSeparator,
-            classes.toString(),
-            STARTER.resolve("test-classes").toString(),
-            STARTER.resolve("classes").toString(),
-            Files.readString(STARTER.resolve("test-classpath.txt")).strip());
-    Process replay =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Dcombinations.only=" + String.join(",", Collections.nCopies(PLAYS, combination)),
-                "-cp",
-                classPath,
-                "io.election.layers.calls.Replay",
-                "org.acme.SpringCombinationsTest",
-                report.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(replay.waitFor()).as("%s", Files.readString(log)).isZero();
-    } finally {
-      replay.destroy();
-    }
-    return Files.readAllLines(report);
+    assertThat(replay.status()).as("%s", replay.output()).isZero();
+    assertThat(Files.readAllLines(report))
+        .anyMatch(line -> line.contains(": " + invariantAndCase[0] + ":"));
   }
 }

@@ -5,9 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Where the mutants are, and the sources that they change. */
 final class Modules {
+
+  private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
   private Modules() {}
 
@@ -16,25 +20,35 @@ final class Modules {
     return Path.of(System.getProperty("basedir", "")).toAbsolutePath();
   }
 
+  static Path project() {
+    return verification().resolve("../..").normalize();
+  }
+
   static String source(String file) {
-    for (String module :
-        List.of(
-            "election-api",
-            "election-tasks",
-            "election-engine",
-            "storage-file",
-            "tools/election-simulator",
-            "election-client")) {
-      Path source =
-          verification().resolve("../..").resolve(module).resolve("src/main/java").resolve(file);
-      if (Files.exists(source)) {
-        try {
-          return Files.readString(source);
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-      }
+    return MODULE
+        .matcher(read(project().resolve("pom.xml")))
+        .results()
+        .map(module -> project().resolve(module.group(1)).resolve("src/main/java").resolve(file))
+        .filter(Files::exists)
+        .findFirst()
+        .map(Modules::read)
+        .orElseThrow(
+            () -> new IllegalStateException("the mutant no longer applies: there is no " + file));
+  }
+
+  static List<Path> javaFiles(Path root) {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.filter(file -> file.toString().endsWith(".java")).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    throw new IllegalStateException("the mutant no longer applies: there is no " + file);
+  }
+
+  static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *
  * @param name the name of its file without {@code .mutant}
  * @param description what the bug is
- * @param seenBy the class of an invariant or of a trial, or {@code transcript} and the name of one
+ * @param seenBy the class of an invariant or of a trial, {@code transcript} and the name of one, or
+ *     a {@link ModuleJudge}
  */
 public record Mutant(String name, String description, String seenBy, List<Change> changes) {
 
@@ -83,6 +84,17 @@ public record Mutant(String name, String description, String seenBy, List<Change
     }
     changes.add(new Change(file, before, after));
     return new Mutant(name, String.join(" ", description).strip(), seenBy, changes);
+  }
+
+  /** Returns a patch of the same files that changes nothing. */
+  Mutant withoutItsBug() {
+    return new Mutant(
+        name,
+        description,
+        seenBy,
+        changes.stream()
+            .map(each -> new Change(each.file(), each.before(), each.before()))
+            .toList());
   }
 
   @Override

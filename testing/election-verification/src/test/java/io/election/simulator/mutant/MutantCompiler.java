@@ -26,11 +26,20 @@ final class MutantCompiler {
    * @throws IllegalStateException if the mutant does not apply or does not compile
    */
   static Map<String, byte[]> compile(Mutant mutant) {
+    return compile(
+        mutant,
+        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
+  }
+
+  /** The same against another class path. */
+  static Map<String, byte[]> compile(Mutant mutant, String classPath) {
+    List<String> options =
+        List.of("-proc:none", "-nowarn", "-g", "-parameters", "-classpath", classPath);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter complaints = new StringWriter();
     try (var classes = new Classes(compiler.getStandardFileManager(null, null, null))) {
       boolean compiled =
-          compiler.getTask(complaints, classes, null, options(), null, sources(mutant)).call();
+          compiler.getTask(complaints, classes, null, options, null, sources(mutant)).call();
       if (!compiled) {
         throw new IllegalStateException("mutant %s: %s".formatted(mutant, complaints));
       }
@@ -38,12 +47,6 @@ final class MutantCompiler {
     } catch (java.io.IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
-  }
-
-  private static List<String> options() {
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    return List.of("-proc:none", "-nowarn", "-classpath", classPath);
   }
 
   /**

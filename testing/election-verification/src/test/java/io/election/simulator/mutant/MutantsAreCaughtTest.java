@@ -53,6 +53,7 @@ class MutantsAreCaughtTest {
     List<Mutant> simulated =
         Mutant.all().stream()
             .filter(each -> !each.seenBy().startsWith(CallMutantsTest.JUDGE))
+            .filter(each -> ModuleJudge.of(each).isEmpty())
             .toList();
     return TestedCommit.read().share(simulated, ONE_IN);
   }
