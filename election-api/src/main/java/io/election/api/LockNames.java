@@ -28,10 +28,10 @@ public final class LockNames {
   /**
    * Returns the name for {@link Elections#runExclusively} and {@link Elections#callExclusively}.
    *
-   * <p>A part is a {@code String}, a whole number, a {@code UUID}, an enum, a {@code LocalDate}, or
-   * a record with one such component. {@code 42}, {@code 42L} and {@code "42"} are one key. Text is
-   * compared exactly, and may have any length. A part that could not be the name of a lock is
-   * stored and logged only as its SHA-256.
+   * <p>A part is a {@code String}, a whole number, a {@code UUID}, an enum, a {@code LocalDate}, a
+   * {@code YearMonth}, a {@code Year}, or a record with one such component. {@code 42}, {@code 42L}
+   * and {@code "42"} are one key. Text is compared exactly, and may have any length. A part that
+   * could not be the name of a lock is stored and logged only as its SHA-256.
    *
    * @param lock 1 to 64 ASCII letters, digits, dots, underscores and hyphens
    * @param parts the key; at least one part

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.internal.KeyedNames;
 import io.election.api.named.ElectionName;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.Year;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,15 @@ class LockNamesTest {
                 UUID.fromString("123E4567-E89B-12D3-A456-426614174000")))
         .isEqualTo(
             "election-key/pay_v1.2-x=-7,RED,2027-01-04,123e4567-e89b-12d3-a456-426614174000");
+  }
+
+  @Test
+  void monthAndYearAreTheKeysOfTheirTexts() {
+    assertThat(LockNames.of("close", YearMonth.of(2027, 1), Year.of(2026)))
+        .isEqualTo("election-key/close=2027-01,2026")
+        .isEqualTo(LockNames.of("close", "2027-01", 2026));
+    assertThatThrownBy(() -> LockNames.of("close", Instant.EPOCH))
+        .hasMessageContainingAll("java.time.Instant", "a YearMonth, a Year");
   }
 
   @Test

@@ -8,6 +8,8 @@ import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.LocalDate;
+import java.time.Year;
+import java.time.YearMonth;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -26,7 +28,7 @@ public final class KeyEncoding {
 
   /** The types of a part, for messages. */
   public static final String TYPES =
-      "a String, a whole number, a UUID, an enum, a LocalDate, or a record with one such component";
+      "a String, a whole number, a UUID, an enum, a LocalDate, a YearMonth, a Year, or a record with one such component";
 
   private static final int LONGEST = 240;
   private static final Pattern READABLE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -45,7 +47,9 @@ public final class KeyEncoding {
           Long.class,
           BigInteger.class,
           UUID.class,
-          LocalDate.class);
+          LocalDate.class,
+          YearMonth.class,
+          Year.class);
 
   private KeyEncoding() {}
 
