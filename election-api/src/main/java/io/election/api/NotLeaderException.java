@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown instead of a call or a fenced commit that only a leader may make, and for a lock that was
- * not granted; a busy one throws {@link LockBusyException}. The message names the leader, if one is
- * known.
+ * not granted; a busy one throws {@link LockBusyException}. Election's messages name no host and no
+ * process, so ask {@link #leader} for the other replica.
  */
 public sealed class NotLeaderException extends RuntimeException permits LockBusyException {
 

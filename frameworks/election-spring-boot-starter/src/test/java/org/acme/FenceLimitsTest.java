@@ -141,7 +141,8 @@ class FenceLimitsTest {
 
     isDown.set(true);
     assertThatThrownBy(() -> ledger.fenced(() -> hasRun.set(true)))
-        .hasMessageContaining("recovery mode")
+        .hasMessageNotContaining("recovery mode")
+        .hasStackTraceContaining("recovery mode")
         .isInstanceOfSatisfying(
             NotLeaderException.class,
             refusal -> assertThat(refusal.reason()).isEqualTo(Reason.OUTAGE));

@@ -87,7 +87,7 @@ class LeaderOnlyTest {
     long term = election.status().term();
     assertThatThrownBy(work::refused)
         .hasMessage(
-            "io.election.quarkus.LeaderWork.refused() is for the leader only: this node does not lead, node 2 at 127.0.0.1:7102 does, in term "
+            "io.election.quarkus.LeaderWork.refused() is for the leader only: this node does not lead, node 2 does, in term "
                 + term);
   }
 

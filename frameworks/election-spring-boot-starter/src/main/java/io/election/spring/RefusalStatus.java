@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.api.NotLeaderException;
 import io.election.api.log.QueuedLogger;
+import io.election.framework.internal.RefusedRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.Ordered;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
@@ -24,8 +26,9 @@ final class RefusalStatus {
 
   /** Logs a refusal, and returns a text without its keys and hosts for the client. */
   private static String report(NotLeaderException refusal) {
-    QueuedLogger.create().log(Level.WARNING, "a request gets 503: " + refusal.getMessage());
-    return "this replica cannot serve the request now; the reason is " + refusal.reason();
+    RefusedRequest request = new RefusedRequest(refusal);
+    QueuedLogger.create().log(Level.WARNING, request.forLog());
+    return request.forVisitor();
   }
 
   /** It has no order, so it comes after the resolvers of Spring MVC and of the application. */
@@ -40,6 +43,7 @@ final class RefusalStatus {
         return null;
       }
       try {
+        response.setHeader(HttpHeaders.RETRY_AFTER, RefusedRequest.RETRY_AFTER);
         response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE, report(refusal));
         return new ModelAndView();
       } catch (IOException unsent) {
@@ -65,11 +69,16 @@ final class RefusalStatus {
 
     @Override
     public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
+      if (!(failure instanceof NotLeaderException refusal) || !isNextOfSpring()) {
+        return Mono.error(failure);
+      } else if (!exchange.getResponse().isCommitted()) {
+        exchange
+            .getResponse()
+            .getHeaders()
+            .set(HttpHeaders.RETRY_AFTER, RefusedRequest.RETRY_AFTER);
+      }
       return Mono.error(
-          failure instanceof NotLeaderException refusal && isNextOfSpring()
-              ? new ResponseStatusException(
-                  HttpStatus.SERVICE_UNAVAILABLE, report(refusal), refusal)
-              : failure);
+          new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, report(refusal), refusal));
     }
 
     /** A handler that has replaced Boot's must see the refusal itself. */

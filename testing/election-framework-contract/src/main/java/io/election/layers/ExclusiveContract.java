@@ -119,8 +119,10 @@ public abstract class ExclusiveContract {
         () -> {
           work().skipping(Assertions::fail);
           assertThatThrownBy(() -> work().impatient(Assertions::fail))
-              .isInstanceOf(NotLeaderException.class)
-              .hasMessageEndingWith("does not run: replica other holds billing");
+              .hasMessageEndingWith("does not run: another replica holds billing")
+              .isInstanceOfSatisfying(
+                  NotLeaderException.class,
+                  busy -> assertThat(busy.leader().orElseThrow().id()).isEqualTo("other"));
           assertThatThrownBy(
                   () -> work().ofOtherName(() -> work().skippingAtOnce(Assertions::fail)))
               .isInstanceOf(NotLeaderException.class);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The reason why a call does not run. This class alone decides whether such a call is skipped,
  * returns false or throws (rule O6).
  *
+ * @param message names no host and no process, since an application may show it to a visitor
  * @param isBusy whether the wait for other work is over. Only then may a lock's call be skipped
  */
 public record CallDenial(String message, @Nullable Leader holder, Reason reason, boolean isBusy) {
@@ -76,14 +77,17 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
     return leader == null && call.awaitedBy != null ? Reason.OUTAGE : Reason.FOLLOWER;
   }
 
+  /** A member has a number. Another replica's name is usually its host and its process id. */
   private static String inWords(Leader leader, String name) {
-    return String.format(
-        Locale.ROOT,
-        "%s%s%s does, in term %s",
-        name.isEmpty() ? "node " : "",
-        leader.id(),
-        leader.address().isEmpty() ? "" : " at " + leader.address(),
-        leader.term());
+    boolean isMember = name.isEmpty() && leader.id().chars().allMatch(Character::isDigit);
+    return (isMember ? "node " + leader.id() : "another replica")
+        + " does, in term "
+        + leader.term();
+  }
+
+  /** Returns the end of a line in the log, which may name the holder, as a message must not. */
+  public static String naming(@Nullable Leader holder) {
+    return holder == null ? "" : " (the holder is " + holder.id() + ")";
   }
 
   /**
@@ -152,6 +156,6 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
     return message.endsWith(HERE)
         ? message
             + "; if the call is a part of that work, pass it through LeaderCall.run or include"
-        : message;
+        : message + naming(holder);
   }
 }

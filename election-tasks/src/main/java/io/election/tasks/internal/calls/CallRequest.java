@@ -168,7 +168,7 @@ final class CallRequest {
       return Optional.of(
           CallDenial.busy(description, "other work of " + lock.name + CallDenial.HERE, null));
     } else if (seen != null && hasRival) {
-      String cause = "replica " + seen.leader().id() + " holds " + lock.name;
+      String cause = "another replica holds " + lock.name;
       return Optional.of(CallDenial.busy(description, cause, seen.leader()));
     } else if (lock.isHeldByRunElsewhere(election)) {
       String cause = "a job of " + lock.name + " has a run on another replica";
@@ -197,7 +197,7 @@ final class CallRequest {
       return CallDenial.of(
           description, time + "the records of its jobs cannot be read", Reason.OUTAGE);
     } else if (trouble.isPresent()) {
-      return CallDenial.of(description, time + "the server fails: " + trouble.get(), Reason.OUTAGE);
+      return CallDenial.of(description, time + "the server fails; the log says why", Reason.OUTAGE);
     } else if (obstacle.isPresent()) {
       String cause = "this replica leaves it to others because " + obstacle.get();
       return CallDenial.of(description, time + cause, Reason.FOLLOWER);

@@ -177,7 +177,10 @@ public final class ApplicationFences {
       return rollbacks.watch(holders.raise(store, election, call));
     } catch (SQLTransientConnectionException outage) {
       NotLeaderException refusal =
-          new NotLeaderException(String.valueOf(outage.getMessage()), null, Reason.OUTAGE);
+          new NotLeaderException(
+              "the fence cannot be raised, because its database cannot be reached",
+              null,
+              Reason.OUTAGE);
       refusal.initCause(outage);
       throw refusal;
     } catch (SQLException failure) {

@@ -2,6 +2,7 @@ package io.election.simulator.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Leader;
 import io.election.api.NotLeaderException.Reason;
 import io.election.tasks.internal.calls.CallDenial;
 import io.election.tasks.schedule.JobActions;
@@ -54,7 +55,8 @@ class OnDemandTest extends JobStage {
 
     assertThat(denial(holder).message()).endsWith("other work of shop runs on this replica");
     assertThat(denial(other).isBusy()).isTrue();
-    assertThat(denial(other).message()).endsWith("replica " + holder + " holds shop");
+    assertThat(denial(other).message()).endsWith("another replica holds shop");
+    assertThat(denial(other).holder()).extracting(Leader::id).isEqualTo(holder.toString());
 
     holder.kill();
     assertThat(answered(other, 1).call.leads()).isTrue();
@@ -68,7 +70,7 @@ class OnDemandTest extends JobStage {
     assertThat(denial(replica))
         .isEqualTo(
             new CallDenial(
-                "the call does not run: it has waited 14 s for shop, but the server fails: cut off",
+                "the call does not run: it has waited 14 s for shop, but the server fails; the log says why",
                 null,
                 Reason.OUTAGE,
                 false));

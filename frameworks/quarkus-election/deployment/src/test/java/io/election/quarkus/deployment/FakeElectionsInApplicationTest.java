@@ -79,7 +79,7 @@ class FakeElectionsInApplicationTest {
     assertThatThrownBy(() -> invoices.count())
         .isInstanceOf(NotLeaderException.class)
         .hasMessageEndingWith(
-            "Invoices.count() is for the leader of billing only: this application does not lead, 2 at 127.0.0.1:7102 does, in term "
+            "Invoices.count() is for the leader of billing only: this application does not lead, another replica does, in term "
                 + decided.status().term());
 
     decided.nobodyLeads();

@@ -132,6 +132,7 @@ class IdleReplicaTest {
     for (String reason : List.of("follower", "outage")) {
       var answer = RestAssured.get("/refused/" + reason);
       assertThat(answer.statusCode()).isEqualTo(503);
+      assertThat(answer.header("Retry-After")).isEqualTo("1");
       assertThat(answer.headers() + answer.asString())
           .containsIgnoringCase(reason)
           .doesNotContain("web-7", "10.1.2.3");

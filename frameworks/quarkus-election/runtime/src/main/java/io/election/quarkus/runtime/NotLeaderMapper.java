@@ -3,6 +3,7 @@ package io.election.quarkus.runtime;
 import io.election.api.Leader;
 import io.election.api.NotLeaderException;
 import io.election.api.log.QueuedLogger;
+import io.election.framework.internal.RefusedRequest;
 import io.election.http.ShownStatus;
 import io.election.http.json.Problem;
 import jakarta.ws.rs.core.Response;
@@ -25,12 +26,15 @@ public class NotLeaderMapper implements ExceptionMapper<NotLeaderException> {
     if (!ControlAccess.readsOnMainPort(ConfigProvider.getConfig())) {
       Leader shown = ShownStatus.withoutName(leader);
       if (shown == null || !shown.equals(leader)) {
-        QueuedLogger.create().log(Level.DEBUG, "a request gets 503: " + detail);
-        detail = "this replica cannot serve the request now; the reason is " + refusal.reason();
+        RefusedRequest request = new RefusedRequest(refusal);
+        QueuedLogger.create().log(Level.DEBUG, request.forLog());
+        detail = request.forVisitor();
       }
       leader = shown;
     }
-    ResponseBuilder response = Response.fromResponse(new Problem(503, detail).toResponse());
+    ResponseBuilder response =
+        Response.fromResponse(new Problem(503, detail).toResponse())
+            .header("Retry-After", RefusedRequest.RETRY_AFTER);
     if (leader != null) {
       response.header("X-Election-Leader", leader.id()).header("X-Election-Term", leader.term());
     }
