@@ -171,13 +171,12 @@ class NamedJobsOnlyTest {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
-  void jobWithTheApplicationsNameIsWorkForTheDefaultElection(CapturedOutput output) {
+  void startCountsTheJobsOfAnyElection(CapturedOutput output) {
     replica("spring.application.name=reports");
     replica("spring.application.name=shop");
 
-    assertThat(Contexts.logged(output, "has no work"))
-        .singleElement()
-        .asString()
-        .contains("election shop");
+    await("both have started", () -> Contexts.logged(output, "Election has started").size() == 2);
+    assertThat(Contexts.logged(output, "Election has started"))
+        .allMatch(line -> line.matches(".*, and guards \\d+ jobs?"));
   }
 }

@@ -431,6 +431,7 @@ final class CdiApplication {
       application.checkJobs(List.of(), found::injectsScheduler);
       declared.start();
       scheduler().start();
+      application.logStart(List.of(), 0, Optional.empty());
       hasStarted = true;
       return true;
     } catch (RuntimeException refused) {

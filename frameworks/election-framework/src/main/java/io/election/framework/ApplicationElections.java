@@ -206,6 +206,24 @@ public final class ApplicationElections {
         .map(ElectionRuntime::jobStart);
   }
 
+  /**
+   * Logs what this application guards. To be called once, at the end of its start.
+   *
+   * @param foreseen the jobs that the framework has not declared yet
+   * @param listeners the number of guarded message listeners
+   * @param dashboard its place, if the application serves one
+   */
+  public void logStart(List<JobSpec> foreseen, int listeners, Optional<String> dashboard) {
+    StartLine line =
+        new StartLine(
+            known(foreseen).map(job -> List.of(job.method(), job.name())).distinct().count(),
+            kinds.annotatedLocks().size(),
+            listeners,
+            existing().flatMap(ElectionRuntime::idleDefault),
+            dashboard);
+    QueuedLogger.create().log(Level.INFO, line.text());
+  }
+
   /** Returns whether a job is declared. */
   public boolean hasJobs() {
     return known(List.of()).findAny().isPresent();

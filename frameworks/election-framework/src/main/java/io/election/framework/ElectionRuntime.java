@@ -378,19 +378,16 @@ public final class ElectionRuntime {
     elections.attach(opened.elections());
     if (campaign == CampaignChoice.NEVER) {
       QueuedLogger.create().log(Level.INFO, "this replica leads nothing: election.campaign=never");
-    } else if (showsDefault
-        && Candidacy.isIdle(election)
-        && elections.ifEntered(defaultName).isEmpty()) {
-      QueuedLogger.create()
-          .log(
-              Level.INFO,
-              "this replica has no work for the election "
-                  + defaultName
-                  + ", and does not campaign until it has some");
     }
     boolean isFirst = !hasCampaigned;
     hasCampaigned = true;
     return isFirst;
+  }
+
+  /** Returns the name of the default election, if this replica will campaign at its first use. */
+  Optional<String> idleDefault() {
+    boolean isIdle = Candidacy.isIdle(election) && elections.ifEntered(defaultName).isEmpty();
+    return Optional.of(defaultName).filter(_ -> isIdle && campaign != CampaignChoice.NEVER);
   }
 
   private void watchObstacles(Participant opened) {

@@ -4,8 +4,10 @@ import io.election.api.Election;
 import io.election.api.LeaderChanged;
 import io.election.api.Registration;
 import io.election.framework.internal.elections.Candidacy;
+import io.election.spring.internal.actuator.DashboardPlace;
 import io.election.spring.internal.guard.RuntimeHolder;
 import io.election.spring.internal.jobs.ScheduledJobs;
+import io.election.spring.internal.listeners.LeaderConsumers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -60,10 +62,19 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
     if (holder.hasNeverStarted()) {
       ScheduledJobs jobs = context.getBean(ScheduledJobs.class);
       jobs.check(new ForeseenWork(context.getBeanFactory())::injectsScheduler);
-      afterRunners(jobs::checkStore);
+      afterRunners(() -> endStart(jobs));
     }
     holder.start();
     isRunning = true;
+  }
+
+  private void endStart(ScheduledJobs jobs) {
+    jobs.checkStore();
+    jobs.logStart(
+        context.getBean(LeaderConsumers.class).count(),
+        context.getBeanProvider(DashboardPlace.class).stream()
+            .findFirst()
+            .flatMap(DashboardPlace::find));
   }
 
   /**

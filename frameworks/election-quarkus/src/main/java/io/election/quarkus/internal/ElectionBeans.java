@@ -136,6 +136,11 @@ public class ElectionBeans {
     application.checkJobStore(List.of());
   }
 
+  /** See {@link ApplicationElections#logStart}. */
+  public void logStart(Optional<String> dashboard) {
+    application.logStart(List.of(), 0, dashboard);
+  }
+
   private boolean hasOwnElections() {
     return named.isResolvable()
         && !((InjectableBean<?>) named.getHandle().getBean()).isDefaultBean();

@@ -25,6 +25,7 @@ import io.election.tasks.schedule.JobSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -102,6 +103,13 @@ public final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable 
   public void checkStore() {
     if (SpringSchedulerHost.isSchedulingOn(beans)) {
       application.checkJobStore(foreseen);
+    }
+  }
+
+  /** See {@link ApplicationElections#logStart}. Its parent's line stands for a child context. */
+  public void logStart(int listeners, Optional<String> dashboard) {
+    if (!isChild) {
+      application.logStart(foreseen, listeners, dashboard);
     }
   }
 

@@ -123,6 +123,11 @@ public final class LeaderConsumers
     return isListener;
   }
 
+  /** Returns the number of guarded methods that a listener container calls. */
+  public int count() {
+    return fed.size();
+  }
+
   private Election election(GuardDeclaration use) {
     return context.getBean(LeaderOnlyAdvisor.class).election(use);
   }

@@ -4,9 +4,13 @@ import io.election.framework.dashboard.DashboardFile;
 import io.election.http.access.Endpoints;
 import io.election.http.access.NodePresence;
 import io.election.quarkus.internal.Dashboard;
+import io.election.quarkus.internal.ElectionBeans;
 import io.quarkus.runtime.LaunchMode;
+import io.quarkus.runtime.StartupEvent;
 import io.vertx.ext.web.Router;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
+import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
 /** Serves the dashboard in dev mode, and wherever {@code election.dashboard} asks for it. */
@@ -43,6 +47,20 @@ public class DashboardRoute {
     } else if (isWanted(config)) {
       Dashboard.install(router, base + PAGE);
     }
+  }
+
+  /** After the application's observers have scheduled their jobs, and after their checks. */
+  void logStart(@Observes @Priority(Integer.MAX_VALUE) StartupEvent startup, ElectionBeans beans) {
+    beans.logStart(place());
+  }
+
+  private Optional<String> place() {
+    if (ControlAccess.readsOnMainPort(config)) {
+      return Optional.of(Endpoints.prefix() + "/" + PAGE_OF_JOBS);
+    } else if (ControlAccess.of(config) != ControlAccess.NONE) {
+      return Optional.of(ManagementRoutes.base(config) + "index.html on the management port");
+    }
+    return isWanted(config) ? Optional.of(Endpoints.prefix() + "/" + PAGE) : Optional.empty();
   }
 
   /** The router stands below {@code quarkus.http.root-path} already. */

@@ -76,8 +76,7 @@ public class ManagementRoutes {
       return;
     }
     Router router = management.router();
-    String root = config.getOptionalValue("quarkus.management.root-path", String.class).orElse("q");
-    String base = ("/" + root + "/election/").replaceAll("/+", "/");
+    String base = base(config);
     if (ControlAccess.of(config) != ControlAccess.NONE) {
       Dashboard.install(router, base + "index.html", DashboardFile::ofApplication);
       Dashboard.install(router, base, DashboardFile::ofApplication);
@@ -95,6 +94,11 @@ public class ManagementRoutes {
         .handler(BodyHandler.create(false).setBodyLimit(Json.MAX_BYTES))
         .handler(request -> guard.check(Demand.STEER, request))
         .blockingHandler(request -> send(request, admin.change(request, bodyOf(request))), false);
+  }
+
+  static String base(Config config) {
+    String root = config.getOptionalValue("quarkus.management.root-path", String.class).orElse("q");
+    return ("/" + root + "/election/").replaceAll("/+", "/");
   }
 
   private static byte[] bodyOf(RoutingContext request) {

@@ -9,19 +9,21 @@ import jakarta.interceptor.Interceptor;
 import java.lang.System.Logger.Level;
 import org.eclipse.microprofile.config.Config;
 
-/** Ends a start in dev mode with the dashboard's URL, and says how to use the console. */
+/** Ends a start with the dashboard's URL. In dev mode, it also says how to use the console. */
 @Singleton
-class DevModeHint {
+class DashboardHint {
 
-  private static final System.Logger LOG = System.getLogger(DevModeHint.class.getName());
+  private static final System.Logger LOG = System.getLogger(DashboardHint.class.getName());
 
   void print(
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER + 1000) StartupEvent startup,
       Config config) {
-    if (LaunchMode.current() == LaunchMode.DEVELOPMENT) {
-      LOG.log(
-          Level.INFO,
-          "the dashboard is at " + url(config) + " (press Enter after a key; Ctrl-C stops)");
+    LaunchMode mode = LaunchMode.current();
+    // A test chooses its port later.
+    if (mode != LaunchMode.TEST) {
+      String console =
+          mode == LaunchMode.DEVELOPMENT ? " (press Enter after a key; Ctrl-C stops)" : "";
+      LOG.log(Level.INFO, "the dashboard is at " + url(config) + console);
     }
   }
 
