@@ -3,6 +3,7 @@ package org.acme;
 import static org.acme.Contexts.await;
 import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Exclusive;
 import io.election.api.JobOptions;
@@ -25,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,6 +45,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** A run has the same job, due time and attempt in its observation, its log and its history. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -165,6 +168,20 @@ class ObservedRunsTest {
     public Mono<Void> body() {
       return fail("body");
     }
+
+    @Scheduled(fixedDelay = 1_000)
+    @Exclusive("elastic")
+    @JobOptions(id = "elastic")
+    public Mono<Void> elastic() {
+      return Mono.fromCallable(() -> fail("elastic"))
+          .subscribeOn(Schedulers.boundedElastic())
+          .then();
+    }
+
+    @Exclusive("direct")
+    public Mono<Void> direct(Mono<?> before) {
+      return before.flatMap(_ -> fail("direct"));
+    }
   }
 
   static class OwnHandler {
@@ -253,7 +270,8 @@ class ObservedRunsTest {
     ApplicationContext replica = replica(Unlinked.class);
     ElectionAdmin admin = replica.getBean(ElectionAdmin.class);
 
-    for (String id : List.of("shop/mono", "shop/flux", "shop/future", "unlinked/body")) {
+    for (String id :
+        List.of("shop/mono", "shop/flux", "shop/future", "unlinked/body", "elastic/elastic")) {
       String job = id.substring(id.indexOf('/') + 1);
       await(job + " runs again", () -> replica.getBean(Unlinked.class).runs(job) > 1);
       await(
@@ -263,6 +281,24 @@ class ObservedRunsTest {
                   .flatMap(history -> history.events().stream())
                   .anyMatch(
                       run -> run.detail().startsWith("java.lang.NoClassDefFoundError: " + job)));
+    }
+  }
+
+  /** Each call gets the lock only if the one before has given it up. */
+  @Test
+  void linkageErrorOnAThreadOfReactorReachesTheSubscriberAndFreesTheLock() {
+    Unlinked bean = replica(Unlinked.class).getBean(Unlinked.class);
+
+    for (Mono<?> before :
+        List.of(
+            Mono.just(1).publishOn(Schedulers.parallel()),
+            Mono.just(1).hide().publishOn(Schedulers.parallel()),
+            Flux.range(1, 1).publishOn(Schedulers.single()).next(),
+            Mono.just(1).hide().subscribeOn(Schedulers.boundedElastic()),
+            Mono.delay(Duration.ofMillis(1)),
+            Mono.just(1))) {
+      assertThatThrownBy(() -> bean.direct(before).toFuture().get(1, TimeUnit.MINUTES))
+          .hasRootCauseInstanceOf(NoClassDefFoundError.class);
     }
   }
 

@@ -157,6 +157,12 @@ public final class GuardedMethods {
     RefusedMethods refusals = new RefusedMethods();
     Map<Method, GuardDeclaration> uses = scan(bean, refusals);
     requireNone(refusals);
+    if (uses.keySet().stream()
+        .map(SpringRules::advisedType)
+        .anyMatch(type -> type.equals(SpringRules.MONO) || type.equals(SpringRules.FLUX))) {
+      // The application's beans are made before Spring Boot adds its own hook.
+      FatalErrors.watchSchedulers();
+    }
     return uses;
   }
 

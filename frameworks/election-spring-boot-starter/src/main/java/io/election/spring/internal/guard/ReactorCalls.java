@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -124,8 +123,8 @@ final class ReactorCalls {
     CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     call.stops().onStop(() -> stopped.complete(true));
     Flux<Object> signals =
-        signallingErrors(
-            isMono && call.holdsName() ? inside(call, work) : Flux.from(work), stopped);
+        FatalErrors.failing(
+            stopped, isMono && call.holdsName() ? inside(call, work) : Flux.from(work));
     // A Mono's work has ended with its value, after which a subscriber may cancel.
     AtomicBoolean hasValue = new AtomicBoolean();
     Function<Object, Mono<Object>> endWithValue =
@@ -145,24 +144,6 @@ final class ReactorCalls {
         .concatWith(Mono.defer(() -> finish(call, null).then(Mono.empty())))
         .doOnCancel(() -> call.stops().bySubscriber(cancelledCallTime))
         .contextWrite(context -> context.put(GuardedCall.class, call));
-  }
-
-  /**
-   * Reactor throws an error of the JVM on instead of signalling it, so the call would never end.
-   * Wrapped, it passes all operators. One that is thrown on another thread is out of reach.
-   */
-  private static Flux<Object> signallingErrors(Flux<Object> work, CompletableFuture<?> stopped) {
-    return new Flux<Object>() {
-      @Override
-      public void subscribe(CoreSubscriber<? super Object> subscriber) {
-        try {
-          work.subscribe(subscriber);
-        } catch (LinkageError | VirtualMachineError fatal) {
-          // Reactor takes the outer wrapper off the failure of a future.
-          stopped.completeExceptionally(new CompletionException(new CompletionException(fatal)));
-        }
-      }
-    }.onErrorMap(Exceptions::isJvmFatal, CompletionException::new);
   }
 
   private static Mono<Void> finish(GuardedCall call, @Nullable Throwable failure) {
