@@ -201,6 +201,20 @@ class RefusalStatusTest {
     }
   }
 
+  /** The handlers of the guide to locks. */
+  @RestControllerAdvice(assignableTypes = Shop.class)
+  static class CatchAll {
+    @ExceptionHandler(Exception.class)
+    ResponseEntity<String> failed(Exception failure) {
+      return ResponseEntity.internalServerError().body(failure.getMessage());
+    }
+
+    @ExceptionHandler(NotLeaderException.class)
+    ResponseEntity<String> refused() {
+      return ResponseEntity.status(503).header("Retry-After", "1").body("try again");
+    }
+  }
+
   /** It takes the outage, and stands before Boot's handler as that one's manual advises. */
   @Order(-2)
   static class EarlyHandler implements WebExceptionHandler {
@@ -254,6 +268,7 @@ class RefusalStatusTest {
     for (String path : List.of("/blocking", "/future", "/mono")) {
       HttpResponse<String> answer = get(path);
       assertThat(answer.statusCode()).as(path).isEqualTo(503);
+      assertThat(answer.headers().allValues("Retry-After")).as(path).containsExactly("1");
       assertThat(answer.body()).contains("the reason is BUSY").doesNotContain("stock");
     }
     assertThat(logged(output, "gets 503: org.acme.RefusalStatusTest$Shop.mono() does not run"))
@@ -283,6 +298,15 @@ class RefusalStatusTest {
     assertThat(get("/outage").statusCode()).isEqualTo(503);
     assertThat(get("/deploy").statusCode()).isEqualTo(200);
     assertOnlyTheLeaderServesJobs(503, "/job-in-callable");
+  }
+
+  @Test
+  void guidesHandlerComesBeforeACatchAll() throws Exception {
+    start("servlet", CatchAll.class);
+
+    assertThat(get("/broken").body()).isEqualTo("no stock");
+    assertThat(get("/blocking").statusCode()).isEqualTo(503);
+    assertThat(get("/blocking").body()).isEqualTo("try again");
   }
 
   @Test
