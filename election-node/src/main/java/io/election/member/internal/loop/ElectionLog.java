@@ -12,9 +12,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,19 +80,19 @@ final class ElectionLog {
   }
 
   void membersKnown(Configuration configuration) {
+    StringJoiner ids = new StringJoiner(", ");
+    StringJoiner kinds = new StringJoiner(", ", " (", ")").setEmptyValue("");
+    for (Member member : configuration.members()) {
+      ids.add(String.valueOf(member.id()));
+      if (member.kind() != Member.Kind.VOTER) {
+        kinds.add("node " + member.id() + " is a " + member.kind().name().toLowerCase(Locale.ROOT));
+      }
+    }
     info(
-        String.format(
-            Locale.ROOT,
-            "the members are %s%s",
-            configuration.members().stream()
-                .map(ElectionLog::inWords)
-                .collect(Collectors.joining(", ")),
-            configuration.settled() ? "" : ", once a majority has that on disk"));
-  }
-
-  private static String inWords(Member member) {
-    String kind = member.kind().name().toLowerCase(Locale.ROOT);
-    return member.kind() == Member.Kind.VOTER ? "" + member.id() : member.id() + " (" + kind + ")";
+        "the members are "
+            + ids
+            + kinds
+            + (configuration.settled() ? "" : ", once a majority has that on disk"));
   }
 
   /** What keeps this node from taking part, and that it does so no more: once each. */

@@ -151,12 +151,13 @@ record JobListing(AskedReplica replica) {
           null,
           name,
           state(job),
-          relative(run.get("started")),
+          relative(run.get("started"), " ago"),
           run.isNull() ? "-" : run.get("replica").text(),
-          outcome(result) + HistoryListing.laterEnd(job),
+          // The result would be that of the run before the one in this row.
+          job.get("running").isNull() ? outcome(result) + HistoryListing.laterEnd(job) : "-",
           job.get("nextRetry").isNull()
-              ? relative(job.get("nextDue"))
-              : "retry " + relative(job.get("nextRetry")));
+              ? relative(job.get("nextDue"), " late")
+              : "retry " + relative(job.get("nextRetry"), " late"));
       if (!job.get("problem").isNull()) {
         notes.add(name + " " + job.get("problem").text());
       }
@@ -229,11 +230,11 @@ record JobListing(AskedReplica replica) {
     return Instant.parse(replica.overview().get("now").text());
   }
 
-  private String relative(JsonValue time) {
+  private String relative(JsonValue time, String ifPast) {
     if (time.isNull()) {
       return "-";
     }
     long millis = Duration.between(now(), Instant.parse(time.text())).toMillis();
-    return millis > 0 ? "in " + TimeText.rough(millis) : TimeText.rough(-millis) + " ago";
+    return millis > 0 ? "in " + TimeText.rough(millis) : TimeText.rough(-millis) + ifPast;
   }
 }

@@ -68,9 +68,21 @@ public final class ReplicaOverviews {
     replicas.add(replica);
     json.addObject().put("url", url.toString()).setAll(JsonTree.of(replica.overview().toString()));
     String name = replica.overview().get("replica").text();
-    boolean leads = judged(replica).stream().anyMatch(election -> holder(election).equals(name));
-    table.add(null, url.getRawAuthority(), name, leads ? "leader" : "follower");
+    table.add(null, url.getRawAuthority(), name, role(replica, name));
     replica.list("problems").forEach(problem -> problems.add(name + ": " + problem.text()));
+  }
+
+  /** A lock has no leader. The health check of a replica with only locks says "unused" too. */
+  private static String role(AskedReplica replica, String name) {
+    List<JsonValue> elections = judged(replica).stream().filter(each -> !isLock(each)).toList();
+    if (elections.isEmpty()) {
+      return "unused";
+    }
+    return elections.stream().anyMatch(each -> holder(each).equals(name)) ? "leader" : "follower";
+  }
+
+  private static boolean isLock(JsonValue election) {
+    return Boolean.TRUE.equals(election.get("onDemand").scalar());
   }
 
   /** The default election comes first. The others count only if it is not in use. */
@@ -118,7 +130,7 @@ public final class ReplicaOverviews {
 
   /** A name on demand needs no leader. Of very many names, a replica reads only the first. */
   private boolean isIdle(JsonValue election) {
-    return Boolean.TRUE.equals(election.get("onDemand").scalar())
+    return isLock(election)
         && holder(election).isEmpty()
         && (election.get("state").text().equals("FREE") || problems.isEmpty());
   }
@@ -133,7 +145,13 @@ public final class ReplicaOverviews {
     }
     return holder(election).isEmpty()
         ? paint(Ink.RED, name + " has no known leader")
-        : paint(Ink.GREEN, holder(election) + " leads " + name + " with token " + token(election));
+        : paint(
+            Ink.GREEN,
+            holder(election)
+                + (isLock(election) ? " holds " : " leads ")
+                + name
+                + " with token "
+                + token(election));
   }
 
   private static String handOver(JsonValue election) {

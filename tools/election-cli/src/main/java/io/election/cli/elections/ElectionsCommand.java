@@ -148,10 +148,13 @@ public final class ElectionsCommand implements Runnable {
         return;
       }
       Leader leader = election.holder();
+      boolean hasKeys =
+          leader == null
+              && Boolean.TRUE.equals(JsonValue.parse(election.json()).get("hasKeys").scalar());
       table.add(
           null,
           ElectionName.shown(election.name()),
-          election.state().toLowerCase(Locale.ROOT),
+          hasKeys ? "per key" : election.state().toLowerCase(Locale.ROOT),
           leader == null ? "-" : leader.id(),
           leader == null ? "-" : String.valueOf(leader.term()),
           election.waiting() < 0 ? "-" : election.waiting());

@@ -30,7 +30,7 @@ record ReplicaTable(Survey survey) {
             .orElseGet(
                 () ->
                     isUnused()
-                        ? "the application uses only named elections; for their leaders, set election.control=read and ask the port that serves its jobs"
+                        ? "the application uses only locks, named elections or partitions; for their holders, set election.control=read and ask the port that serves its jobs"
                         : palette.paint(Ink.RED, "nobody leads")));
     answers().map(ReplicaTable::engine).distinct().map(TerminalText::printable).forEach(lines::add);
     lines.add("");
@@ -53,8 +53,11 @@ record ReplicaTable(Survey survey) {
 
   /** Whether the replicas that answer all say that they do not use the default election. */
   boolean isUnused() {
-    return answers().findAny().isPresent()
-        && answers().allMatch(answer -> Boolean.FALSE.equals(field(answer, "inUse").scalar()));
+    return answers().findAny().isPresent() && answers().allMatch(ReplicaTable::staysOut);
+  }
+
+  private static boolean staysOut(Answered answer) {
+    return Boolean.FALSE.equals(field(answer, "inUse").scalar());
   }
 
   /** Whether somebody leads, or nobody need lead and a replica reaches its server. */
@@ -94,10 +97,11 @@ record ReplicaTable(Survey survey) {
       return;
     }
     NodeStatus status = OwnLease.in((Answered) reply);
+    String otherRole = staysOut((Answered) reply) ? "unused" : "follower";
     table.add(
         null,
         address,
-        status.isLeader() ? "leader" : "follower",
+        status.isLeader() ? "leader" : otherRole,
         status.isLeader() ? status.leaseRemainingMs() + " ms" : "-");
     NodeStatus.Impediment trouble = status.impediment();
     if (trouble != null) {

@@ -363,6 +363,39 @@ class ApplicationCommandsTest {
   }
 
   @Test
+  void replicaWithOnlyLocksNeitherLeadsNorFollows() {
+    shows(
+        withNamedJobsOnly(OVERVIEW)
+            .replace(
+                "{\"name\":\"web-1\"},\"token", "{\"name\":\"web-2\"},\"onDemand\":true,\"token"));
+
+    assertThat(run("status").out())
+        .startsWith("web-2 holds reports")
+        .containsPattern("web-2 +unused");
+  }
+
+  @Test
+  void lockWithKeysIsNotUnknown() {
+    shows(
+        OVERVIEW.replace(
+            "\"HELD\",\"holder\":{\"name\":\"web-1\"}", "\"UNKNOWN\",\"hasKeys\":true"));
+
+    assertThat(run("elections list").out()).containsPattern("orders +per key");
+    assertThat(run("elections list --json").out()).contains("UNKNOWN");
+  }
+
+  @Test
+  void runningJobShowsNoEarlierResultAndItsNextFiringAsLate() {
+    shows(
+        OVERVIEW
+            .replace("\"failed\":true", "\"running\":{\"id\":\"run-2\",\"alive\":true}")
+            .replace("2026-01-02T02:00:00Z", "2026-01-01T08:58:41Z"));
+
+    assertThat(run("jobs").out())
+        .containsPattern("Billing#send +running +7 h ago +web-1 +- +79 s late");
+  }
+
+  @Test
   void statusOfAQuarkusReplicaWithNamedJobsOnly() {
     replica.answers(
         "/election",
@@ -374,7 +407,9 @@ class ApplicationCommandsTest {
     replica.answers("/actuator/election/overview", 404, "");
     replica.answers("/election/overview", 403, "{}");
     assertThat(run("status").exitCode()).isZero();
-    assertThat(run("status").out()).contains("election.control=read");
+    assertThat(run("status").out())
+        .contains("election.control=read", "unused")
+        .doesNotContain("follower");
 
     replica.answers("/election/overview", 200, withNamedJobsOnly(OVERVIEW));
     assertThat(run("status").out()).startsWith("web-1 leads reports");
