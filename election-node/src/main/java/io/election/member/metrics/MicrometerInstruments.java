@@ -178,7 +178,7 @@ public class MicrometerInstruments implements Instruments {
 
       @Override
       public void showReplica(ElectionMonitor monitor) {
-        StateMeters.register(new NodeMeters(registry, monitor.status().nodeId()), monitor);
+        StateMeters.registerReplica(new NodeMeters(registry, monitor.status().nodeId()), monitor);
       }
 
       @Override

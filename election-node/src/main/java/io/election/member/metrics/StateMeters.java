@@ -72,8 +72,13 @@ final class StateMeters {
         () -> number(hasLeader(monitor.status())));
   }
 
-  /** Registers what every engine can say. */
-  static void register(NodeMeters meters, ElectionMonitor monitor) {
+  /** Registers what every engine can say. The other impediments are those of Raft's members. */
+  static void registerReplica(NodeMeters meters, ElectionMonitor monitor) {
+    register(meters, monitor, List.of(Impediment.Kind.STORE, Impediment.Kind.ENGINE));
+  }
+
+  private static void register(
+      NodeMeters meters, ElectionMonitor monitor, List<Impediment.Kind> kinds) {
     if (monitor.isInUse()) {
       registerLeader(meters, monitor);
     }
@@ -90,7 +95,7 @@ final class StateMeters {
         "election.log.dropped",
         "Log lines that were dropped because the output was blocked or too slow",
         LogQueue.shared()::dropped);
-    for (Impediment.Kind kind : Impediment.Kind.values()) {
+    for (Impediment.Kind kind : kinds) {
       meters.gauge(
           "election.impediment",
           "1 while this keeps the node from taking part in elections, else 0",
@@ -104,7 +109,7 @@ final class StateMeters {
       ElectionMonitor monitor,
       LongSupplier listenerFailures,
       LongSupplier missingTasks) {
-    register(meters, monitor);
+    register(meters, monitor, List.of(Impediment.Kind.values()));
     meters.gauge(
         "election.members.unjoined",
         "Voters that have never joined; above 0, one lost data directory could cause two leaders",

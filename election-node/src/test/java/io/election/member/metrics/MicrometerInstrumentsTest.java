@@ -254,6 +254,15 @@ class MicrometerInstrumentsTest {
             "engine 0");
   }
 
+  @Test
+  void replicaThatIsNoMemberShowsNoImpedimentsOfRaft() {
+    Impediment outage = new Impediment(Impediment.Kind.ENGINE, "no answer");
+    MicrometerInstruments.factory(registry)
+        .showReplica(new FixedMonitor(new AtomicReference<>(outage)));
+
+    assertThat(impediments()).containsExactlyInAnyOrder("store 0", "engine 1");
+  }
+
   private List<String> impediments() {
     return registry.get("election.impediment").gauges().stream()
         .map(gauge -> gauge.getId().getTag("kind") + " " + (long) gauge.value())
