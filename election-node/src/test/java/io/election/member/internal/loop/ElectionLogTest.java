@@ -2,7 +2,9 @@ package io.election.member.internal.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Configuration;
 import io.election.api.Impediment;
+import io.election.api.Member;
 import io.election.api.log.QueuedLogger;
 import io.election.api.transport.Refusal;
 import io.election.engine.Effect;
@@ -34,6 +36,16 @@ class ElectionLogTest {
         .containsExactly(
             "WARNING node 1: refused a message: node 9 is not among the members",
             "WARNING node 1: refused a message: node 8 is not among the members");
+  }
+
+  @Test
+  void listOfMembersSaysWhoLearns() {
+    Member learner = Member.of(3, "127.0.0.1:7103").learningToBe(Member.Kind.VOTER);
+    log.membersKnown(
+        new Configuration(1, 1, 1, true, List.of(Member.of(1, "127.0.0.1:7101"), learner)));
+
+    assertThat(lines.told())
+        .containsExactly("INFO node 1: the members are 1, 3 (node 3 is a learner)");
   }
 
   @Test
