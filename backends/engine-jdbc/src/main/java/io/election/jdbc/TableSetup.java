@@ -533,9 +533,7 @@ final class TableSetup {
     if (pinned.get() == null) {
       List<String> others = otherSchemas(call, found);
       List<String> warnings = warnings(call, found, others);
-      if (!others.isEmpty() && !isNamedInUrl(call, found)) {
-        missed = others.stream().map(found::in).toList();
-      }
+      missed = others.stream().map(found::in).toList();
       if (pinned.compareAndSet(null, found)) {
         LOG.log(Level.INFO, () -> "the " + kind.contents() + " are in " + found.description());
         warnings.forEach(warning -> LOG.log(Level.WARNING, () -> warning));
@@ -546,9 +544,9 @@ final class TableSetup {
     return Objects.requireNonNull(pinned.get());
   }
 
-  /** Returns the other schemas that have such a table, unless an option names the schema. */
+  /** Returns the other schemas that have such a table, unless an option or the URL names one. */
   private List<String> otherSchemas(DatabaseCall call, Table table) throws SQLException {
-    return anchor != null || options.schemaName().isPresent()
+    return anchor != null || options.schemaName().isPresent() || isNamedInUrl(call, table)
         ? List.of()
         : table.dialect().schemasWith(call, table.name()).stream()
             .filter(schema -> !schema.equals(table.schema()))

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,7 +271,13 @@ abstract class LeaseTableContract extends RecordRulesContract {
     assertThat(column(url, "SELECT name FROM " + tenant + ".election_lease")).isEmpty();
     logged().clear();
     assertThat(table(direct).read(BILLING)).hasSize(1);
-    eventually(() -> logged().stream().anyMatch(line -> line.contains("there is also one in")));
+    assertThat(table(inSchema(tenant), PATIENT).read(List.of("other"))).isEmpty();
+    Supplier<List<String>> warnings =
+        () -> logged().stream().filter(line -> line.contains("there is also one in")).toList();
+    String ofTenant = "(?is).*uses the table " + tenant + ".*";
+    eventually(() -> warnings.get().stream().anyMatch(line -> line.matches(ofTenant)));
+    // These URLs name a database, which is a schema there.
+    assertThat(warnings.get()).hasSize(direct.matches("jdbc:(mariadb|mysql):.*") ? 1 : 2);
   }
 
   @Test
