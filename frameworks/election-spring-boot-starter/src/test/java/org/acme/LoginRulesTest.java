@@ -10,6 +10,7 @@ import io.election.api.Elections;
 import io.election.api.json.JsonValue;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
+import io.election.spring.internal.actuator.DashboardPlace;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -395,6 +396,8 @@ class LoginRulesTest {
             "management.endpoints.web.path-mapping.election=leader");
     rule.path = "/ops/leader";
 
+    assertThat(context.getBean(DashboardPlace.class).find().orElseThrow())
+        .startsWith("/shop/ops/leader/index.html on port ");
     assertOnlyAdminIsAdmitted(rule.path);
   }
 
@@ -405,6 +408,11 @@ class LoginRulesTest {
     start(stack, ENDPOINT, "management.server.port=0", "management.server.address=127.0.0.1");
 
     assertOnlyAdminIsAdmitted("the management port");
+    assertThat(context.getBean(DashboardPlace.class).find())
+        .hasValue(
+            ENDPOINT
+                + "/index.html on port "
+                + context.getEnvironment().getProperty("local.management.port"));
     String main = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
     assertThat(status(HttpRequest.newBuilder(URI.create(main + ENDPOINT + "/overview"))))
         .as("the application's own path")
