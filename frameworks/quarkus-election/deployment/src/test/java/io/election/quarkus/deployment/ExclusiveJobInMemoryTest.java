@@ -30,15 +30,18 @@ class ExclusiveJobInMemoryTest {
       new QuarkusUnitTest()
           .withApplicationRoot(classes -> classes.addClass(Jobs.class))
           .overrideConfigKey("quarkus.http.test-port", "0")
+          .overrideConfigKey("election.control", "read")
           .setLogRecordPredicate(
-              line -> String.valueOf(line.getMessage()).contains("in memory, since"))
+              line ->
+                  String.valueOf(line.getMessage()).matches(".*(in memory, since|has started).*"))
           .assertLogRecords(
               lines ->
                   assertThat(lines)
                       .extracting(LogRecord::getMessage)
-                      .singleElement()
-                      .asString()
-                      .contains("production needs one"));
+                      .hasSize(2)
+                      .anyMatch(line -> line.contains("production needs one"))
+                      .contains(
+                          "Election has started, and guards 2 jobs and 1 lock; the dashboard is at /election/index.html"));
 
   @Singleton
   static class Jobs {
