@@ -325,11 +325,7 @@ final class JobCalls {
     if (platform.nanos() - quietUntilNanos >= 0) {
       quietUntilNanos = platform.nanos() + QUIET_NANOS;
       if (failure instanceof LeaseException) {
-        recovery.reported();
-        platform.log(
-            Level.WARNING,
-            "the job store fails, and firings wait for it: " + failure.getMessage(),
-            null);
+        recovery.report(String.valueOf(failure.getMessage()));
       } else if (failure instanceof SQLException) {
         platform.log(Level.WARNING, "a job waits for its fence: " + failure.getMessage(), null);
       } else {

@@ -83,7 +83,11 @@ final class JobLog {
                   + "; if another service or role uses that election, give the job a named election or make it @Exclusive");
       case JobEvent.Problem problem -> {
         if (isToBeNamed(id, problem.text().isPresent())) {
-          problem.text().ifPresentOrElse(warn, () -> info.accept("is on schedule again"));
+          problem
+              .text()
+              .ifPresentOrElse(
+                  problems.needsWarning(problem) ? warn : info,
+                  () -> info.accept("is on schedule again"));
         }
       }
       case JobEvent.LeftToUnmarked(Instant first, Instant last) ->
@@ -110,7 +114,7 @@ final class JobLog {
                       ? " to an operator, and interrupts the run"
                       : ", which goes on; another replica may run the job meanwhile"));
       case JobEvent.Refused refused when refused.isStoreFailing() ->
-          warn.accept("could not claim a firing, since the job store fails");
+          info.accept("could not claim a firing, since the job store fails");
       case JobEvent.MissedUnrecorded _,
           JobEvent.Skipped _,
           JobEvent.Refused _,

@@ -1,6 +1,7 @@
 package io.election.tasks.internal;
 
 import io.election.api.thread.internal.BargingMonitor;
+import io.election.tasks.schedule.JobEvent;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class ProblemLines {
   private long beganNanos;
   private int troubled;
   private int recovered;
+  private boolean hasWarnedOfOutage;
 
   ProblemLines(JobPlatform platform) {
     this.platform = platform;
@@ -36,6 +38,16 @@ final class ProblemLines {
     try (var _ = monitor.enter()) {
       beginIfIdle();
       return named.contains(id) || (named.size() < MOST_NAMED && named.add(id));
+    }
+  }
+
+  /** An outage of the store makes each job overdue, so only the first of a period warns. */
+  boolean needsWarning(JobEvent.Problem problem) {
+    try (var _ = monitor.enter()) {
+      boolean isOutage = problem.text().orElse("").endsWith(JobEvent.Problem.STORE_FAILS);
+      boolean isRepeat = isOutage && hasWarnedOfOutage;
+      hasWarnedOfOutage |= isOutage;
+      return !isRepeat;
     }
   }
 
@@ -72,6 +84,7 @@ final class ProblemLines {
             null);
       }
       named.clear();
+      hasWarnedOfOutage = false;
       troubled = 0;
       recovered = 0;
     }

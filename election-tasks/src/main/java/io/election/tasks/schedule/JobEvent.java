@@ -101,5 +101,8 @@ public sealed interface JobEvent {
   record LacksLeader() implements JobEvent {}
 
   /** The reason why the job does not run has changed; empty if it is on schedule (rule J12). */
-  record Problem(Optional<String> text) implements JobEvent {}
+  record Problem(Optional<String> text) implements JobEvent {
+    /** Ends the text of a job that is overdue for this cause. */
+    public static final String STORE_FAILS = "the job store fails";
+  }
 }

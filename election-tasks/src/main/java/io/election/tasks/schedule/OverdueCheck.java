@@ -196,7 +196,7 @@ final class OverdueCheck {
 
   private String cause(@Nullable JobRecord record, Instant due, JobTime now) {
     if (view.isFailing()) {
-      return "the job store fails";
+      return JobEvent.Problem.STORE_FAILS;
     } else if (record != null && Retries.hasOnlyEarlierRuns(record)) {
       return "an earlier run has not ended; abandon it if it hangs";
     } else if (record != null && record.run() != null) {

@@ -760,9 +760,16 @@ abstract class LeaseKeeper implements KeySweep.Client {
 
   /** Something keeps the client from taking part. On the keeper's thread. */
   final void hasTrouble(String cause) {
+    // One outage fails the request of each name.
+    boolean isKnown =
+        troubles.stream().map(LeaseKeeper::withoutName).anyMatch(withoutName(cause)::equals);
     if (remember(troubles, cause)) {
-      warn(cause + "; retrying");
+      report(isKnown ? Level.INFO : Level.WARNING, cause + "; retrying");
     }
+  }
+
+  private static String withoutName(String cause) {
+    return cause.replaceFirst("^election \\S+: ", "");
   }
 
   /** Whoever grants the leases has answered. On the keeper's thread. */

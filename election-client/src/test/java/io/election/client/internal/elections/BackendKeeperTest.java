@@ -9,6 +9,7 @@ import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseSession;
 import io.election.client.lease.RecordBackend;
+import io.election.fixtures.LogLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,6 +92,23 @@ class BackendKeeperTest {
     isAnswering = false;
     run(keeper, TTL);
     assertThat(warnings).filteredOn("disk full; retrying"::equals).hasSize(2);
+  }
+
+  @Test
+  void oneCauseWarnsOnceForAllNames() {
+    BackendKeeper keeper = keeper();
+    try (LogLines log = LogLines.open()) {
+      keeper.hasTrouble("election billing: refused");
+      keeper.hasTrouble("election mail: refused");
+      keeper.hasTrouble("refused");
+      keeper.hasTrouble("denied");
+
+      assertThat(log.told())
+          .filteredOn(line -> line.startsWith("WARNING"))
+          .containsExactly(
+              "WARNING client ada: election billing: refused; retrying",
+              "WARNING client ada: denied; retrying");
+    }
   }
 
   @Test
