@@ -315,6 +315,22 @@ class AdminTest {
   }
 
   @Test
+  void longRunOfASilentReplicaIsToldBeforeItExpires() {
+    Replica worker = worker("2s");
+    JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(url));
+    assertThat(worker.first("jobs").get("silentMs").isNull()).isTrue();
+
+    sql.update(
+        """
+        UPDATE election_job SET due = now(), started = now(), attempt = 1, replica = 'dead',
+          token = 1, run_id = 'run-1', run_ttl_millis = 600000, version = version + 1
+        """);
+
+    await("it is told", () -> !worker.first("jobs").get("silentMs").isNull());
+    assertThat(worker.first("jobs").get("running").get("alive").scalar()).isEqualTo(true);
+  }
+
+  @Test
   void recordIsUnknownWhileTheStoreFails() {
     Replica worker = worker("20s");
 

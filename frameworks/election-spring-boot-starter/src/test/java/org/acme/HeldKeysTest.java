@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,7 @@ class HeldKeysTest {
 
   private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
   private final List<Thread> calls = new ArrayList<>();
+  private String drainTimeout = "100ms";
 
   static class Accounts {
     @Exclusive("account")
@@ -58,6 +60,17 @@ class HeldKeysTest {
     JsonValue keys(@Nullable String lock) {
       return JsonValue.parse(
           routes(null).act(JsonValue.object("action", "keys", "name", lock)).body());
+    }
+
+    JsonValue overview() {
+      return JsonValue.parse(routes(null).overview().body());
+    }
+
+    JsonValue row(String lock) {
+      return overview().get("elections").elements().stream()
+          .filter(row -> row.get("name").text().equals(lock))
+          .findFirst()
+          .orElseThrow();
     }
 
     JsonValue onlyKey(@Nullable String lock) {
@@ -82,7 +95,8 @@ class HeldKeysTest {
 
   private Replica start(String... keys) {
     List<String> all = new ArrayList<>(List.of(keys));
-    all.addAll(List.of("url=" + url, "election.drain-timeout=100ms", "election.client.ttl=3s"));
+    all.addAll(
+        List.of("url=" + url, "election.drain-timeout=" + drainTimeout, "election.client.ttl=3s"));
     return new Replica(
         contexts.start(
             List.of(
@@ -158,6 +172,55 @@ class HeldKeysTest {
     assertThat(table.queryForList("SELECT name FROM election_lease WHERE wanted <> ''")).isEmpty();
     assertThat(holder.release(holder.onlyKey("account")).status()).isEqualTo(200);
     await("the successor is interrupted", () -> !successor.isAlive());
+  }
+
+  @Test
+  void keyThatOnlyCodeLocksIsListedAndReleasedByAnyReplica() {
+    Replica holder = onDatabase("web-1");
+    Replica shows = onDatabase("web-2");
+    Replica lists = onDatabase("web-3");
+    Replica releases = onDatabase("web-4");
+    Thread call = hangInCode(holder, LockNames.of("order", 42));
+
+    assertThat(shows.row("order").get("heldKeys").get("count").scalar()).isEqualTo(1L);
+    assertThat(lists.keys("typo").get("status").scalar()).isEqualTo(404L);
+    assertThat(releases.release(lists.onlyKey("order")).status()).isEqualTo(200);
+    await("the call is interrupted", () -> !call.isAlive());
+  }
+
+  @Test
+  void manyNewerKeysDoNotHideTheOneThatHangsOnAnotherReplica() {
+    Replica holder = onDatabase("web-1");
+    Replica busy = onDatabase("web-2");
+    hangInCode(holder, LockNames.of("account", "z"));
+    IntStream.range(0, 70).forEach(key -> hangInCode(busy, LockNames.of("account", key)));
+
+    List<JsonValue> keys = busy.keys("account").get("keys").elements();
+
+    assertThat(keys).hasSize(50);
+    assertThat(keys.subList(0, 3)).map(key -> key.get("key").text()).containsExactly("z", "0", "1");
+  }
+
+  @Test
+  void releaseIsShownWithItsHolderUntilTheCallEnds() {
+    drainTimeout = "1m";
+    Replica holder = onDatabase("web-1");
+    Replica other = onDatabase("web-2");
+    Thread call = hangUnderKey(holder);
+    hangInCode(holder, "import");
+    assertThat(holder.row("account").get("releasing").elements()).isEmpty();
+    assertThat(holder.overview().get("releasesTask").scalar()).isEqualTo(false);
+
+    other.release(other.onlyKey("account"));
+    holder.release(holder.onlyKey(null));
+
+    for (Replica asked : List.of(other, holder)) {
+      assertThat(asked.row("account").get("releasing").toString()).isEqualTo("[\"web-1\"]");
+      assertThat(asked.onlyKey("account").get("releasing").scalar()).isEqualTo(true);
+    }
+    assertThat(holder.overview().get("releasesTask").scalar()).isEqualTo(true);
+    call.interrupt();
+    await("it is over", () -> other.row("account").get("releasing").elements().isEmpty());
   }
 
   @Test

@@ -18,7 +18,10 @@ import java.util.Set;
  */
 public interface ElectionAdmin {
 
-  /** Reads the present state. A server that fails is listed in {@link Overview#problems}. */
+  /**
+   * Reads the present state. A server that fails, or is silent for 2.5 s, is listed in {@link
+   * Overview#problems}.
+   */
   Overview overview();
 
   /**
@@ -58,7 +61,7 @@ public interface ElectionAdmin {
    * Returns to whom the leader of an election hands over once its work has ended, as far as the
    * latest overview has seen it. The text is empty if no successor is named, and there is none
    * unless the leader drains. A replica knows of its own drain, and of a transfer that a backend
-   * has stored.
+   * has stored. The same holds for a lock, and for a key that {@link #heldKeys} has listed.
    *
    * @since 2.0.0
    */
@@ -136,6 +139,16 @@ public interface ElectionAdmin {
 
   /** Returns when those of this replica's jobs that await a retry are to run again, by id. */
   Map<String, Instant> nextRetries();
+
+  /**
+   * Returns how long other replicas have not renewed their runs of this replica's jobs, by id. It
+   * has only the runs for which that is {@code election.client.ttl} or more.
+   *
+   * @since 3.0
+   */
+  default Map<String, Duration> silentRuns() {
+    return Map.of();
+  }
 
   /** Names the row, key or Lease of a job's record, if its store tells it. */
   Optional<String> location(String job);

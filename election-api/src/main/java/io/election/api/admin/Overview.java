@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param application the name of the default election
  * @param replica the name of the replica that answers
  * @param elections the default election, and then the names that this replica has entered, and the
- *     locks whose keys its code has taken
+ *     locks whose keys it has taken or has found held
  * @param partitions the groups that this replica has joined
  * @param jobs this replica's jobs, and the other recorded jobs of those elections, by id. The
  *     {@linkplain ElectionAdmin#retiredJobs retired} ones are left out
@@ -60,7 +60,8 @@ public record Overview(
    * The held keys of one lock, on all replicas. At most 1,000 are read from the engine.
    *
    * @param count how many were found
-   * @param oldest at most 50 of them, the oldest first
+   * @param oldest at most 50 of them, the oldest first if all ages are exact. Otherwise the holders
+   *     take turns, each with the key that has been seen for the longest time
    * @param gap why more may be held than were found; null if the count is complete
    * @since 2.0.0
    */

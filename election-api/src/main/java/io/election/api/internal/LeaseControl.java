@@ -32,12 +32,20 @@ public interface LeaseControl {
   boolean resign(String name, long token);
 
   /** Asks the server for the held keys of a lock, and adds what this client knows of its own. */
-  HeldKeys heldKeys(String lock);
+  HeldKeys heldKeys(String lock) throws LeaseException;
+
+  /** Returns the keys of a lock that this client holds, with the failure that hides the others. */
+  HeldKeys ownKeys(String lock, LeaseException failure);
 
   /** Returns the names without a key that this client's calls hold, as far as they are wanted. */
   HeldKeys heldNames(Predicate<String> isWanted);
 
-  /** Returns the first 100 locks of which this client has opened a key. */
+  /** Asks the server for the locks of which any client holds a key. */
+  void findLocksWithKeys() throws LeaseException;
+
+  /**
+   * Returns the first 100 locks of which this client has opened a key, and 100 that it has found.
+   */
   Set<String> locksWithKeys();
 
   /**

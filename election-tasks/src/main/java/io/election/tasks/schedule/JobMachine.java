@@ -680,6 +680,14 @@ public final class JobMachine {
     return !followsTimer() && refusal == null && recorded().onlyWaits();
   }
 
+  /**
+   * Returns how long another replica has not renewed its run, if that is this replica's ttl or
+   * more. A long run expires only later (rule J9).
+   */
+  public Optional<Duration> silence() {
+    return recorded == null ? Optional.empty() : recorded.silence();
+  }
+
   /** Returns whether this replica has seen no renewal of a run for its ttl. */
   public boolean hasExpired(JobRecord.Run run) {
     return recorded != null && recorded.hasExpired(run);

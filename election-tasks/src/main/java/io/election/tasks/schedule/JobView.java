@@ -143,7 +143,7 @@ final class JobView {
    * J9: returns for how long a run stays valid after the latest read; zero or less if it expired.
    */
   private Duration remaining(JobRecord.Run run) {
-    Duration ofRun = run.ttl().minusNanos(askedNanos - seenNanos);
+    Duration ofRun = run.ttl().minus(unchanged());
     if (outageEndNanos == null) {
       return ofRun;
     }
@@ -154,6 +154,11 @@ final class JobView {
   /** Returns whether a read that is sent now could show that the run has expired. */
   boolean mayHaveExpired(JobRecord.Run run, JobTime now) {
     return !hasExpired(run) && now.hasPassed(remaining(run), askedNanos);
+  }
+
+  /** Returns how long the record had stayed unchanged at the latest read. */
+  Duration unchanged() {
+    return Duration.ofNanos(askedNanos - seenNanos);
   }
 
   boolean hasExpired(JobRecord.Run run) {

@@ -7,6 +7,7 @@ import static io.election.api.lease.JobHistoryEvent.Kind.RESUMED;
 import static io.election.api.lease.JobHistoryEvent.Kind.RUN_REQUESTED;
 
 import io.election.api.ElectionStatus;
+import io.election.api.Engine;
 import io.election.api.Leader;
 import io.election.api.Partitions;
 import io.election.api.admin.AdminException;
@@ -24,6 +25,7 @@ import io.election.framework.admin.HistoryAdmin;
 import io.election.framework.admin.JobAdmin;
 import io.election.framework.admin.JobCensus;
 import io.election.framework.admin.LeaderAdmin;
+import io.election.framework.admin.ServerWatch;
 import io.election.framework.internal.elections.RestartableElections;
 import io.election.framework.internal.elections.UsedElections;
 import io.election.framework.internal.modes.Participant;
@@ -35,12 +37,16 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -55,10 +61,17 @@ final class RuntimeAdmin implements ElectionAdmin {
   /** The holders of further names come from memory, and are refreshed in the background. */
   private static final long READING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** How long the overview does without a new search for the locks of other replicas. */
+  private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   private final Supplier<Optional<Running>> running;
   private final List<JobGuards> guards;
-  private final JobCensus census;
+  private final Memory memory;
   private final String login;
+
+  /** What all logins share. On Raft, the job store is another server than the engine. */
+  private record Memory(
+      JobCensus census, ServerWatch engine, ServerWatch database, AtomicLong nextSearchNanos) {}
 
   record Running(
       Participant participant,
@@ -83,13 +96,18 @@ final class RuntimeAdmin implements ElectionAdmin {
     }
 
     /** A member opens its client on demand, and has no lock before that. */
-    private Set<String> usedWithKeys() {
-      return named.usesLocks() && !named.staysOut
-          ? participant.leaders().locksWithKeys()
-          : Set.of();
+    private boolean hasClient() {
+      return participant.leaders().node() == null || (named.usesLocks() && !named.staysOut);
     }
 
-    /** Returns whether a name is a lock whose keys only {@code runExclusively} has taken. */
+    private Set<String> usedWithKeys() {
+      return hasClient() ? participant.leaders().locksWithKeys() : Set.of();
+    }
+
+    /**
+     * Returns whether a name is a lock whose keys only {@code runExclusively} has taken, on any
+     * replica.
+     */
     private boolean isOnlyInCode(String name) {
       return named.kinds.of(name) == null
           && !name.equals(participant.leaders().defaultName())
@@ -140,12 +158,20 @@ final class RuntimeAdmin implements ElectionAdmin {
   }
 
   RuntimeAdmin(Supplier<Optional<Running>> running, List<JobGuards> guards) {
-    this(running, guards, new JobCensus(System::nanoTime), "");
+    this(
+        running,
+        guards,
+        new Memory(
+            new JobCensus(System::nanoTime),
+            new ServerWatch(),
+            new ServerWatch(),
+            new AtomicLong(System.nanoTime())),
+        "");
   }
 
   private RuntimeAdmin(
-      Supplier<Optional<Running>> running, List<JobGuards> guards, JobCensus census, String login) {
-    this.census = census;
+      Supplier<Optional<Running>> running, List<JobGuards> guards, Memory memory, String login) {
+    this.memory = memory;
     this.login = login;
     this.running = running;
     this.guards = guards;
@@ -165,7 +191,7 @@ final class RuntimeAdmin implements ElectionAdmin {
     List<String> problems = new ArrayList<>();
     List<Overview.Name> elections = elections(present, problems);
     problems.addAll(present.used().stoppedWork());
-    List<Overview.Job> jobs = jobs().list(census, problems::add);
+    List<Overview.Job> jobs = jobs().list(memory.census(), problems::add);
     return new Overview(
         leaders.defaultName(),
         leaders.replica(),
@@ -178,7 +204,7 @@ final class RuntimeAdmin implements ElectionAdmin {
 
   @Override
   public int retiredJobs() {
-    return census.retired();
+    return memory.census().retired();
   }
 
   @Override
@@ -214,10 +240,42 @@ final class RuntimeAdmin implements ElectionAdmin {
   @Override
   public Overview.HeldKeys heldKeys(String lock) {
     Running present = require(running.get());
-    if (!present.named().kinds.hasKeys(lock) && !present.usedWithKeys().contains(lock)) {
+    if (!present.named().kinds.hasKeys(lock)
+        && !present.usedWithKeys().contains(lock)
+        && !findLocks(present).contains(lock)) {
       throw new AdminException(Kind.UNKNOWN, "this replica knows no lock " + lock + " with keys");
     }
-    return present.participant().leaders().heldKeys(lock);
+    LeaderAdmin leaders = present.participant().leaders();
+    try {
+      return engine(present).ask(() -> leaders.heldKeys(lock));
+    } catch (LeaseException failure) {
+      return leaders.ownKeys(lock, failure);
+    }
+  }
+
+  /** Only the code that takes a key names its lock, so other replicas have to search for it. */
+  private Set<String> findLocks(Running present) {
+    memory.nextSearchNanos().set(System.nanoTime() + SEARCH_NANOS);
+    try {
+      return present.hasClient()
+          ? engine(present).ask(present.participant().leaders()::findLocksWithKeys)
+          : Set.of();
+    } catch (LeaseException _) {
+      // An application without keys needs no right to list them, and the leaders show an outage.
+      return Set.of();
+    }
+  }
+
+  /** A member reads the default election from memory, and the others from the cluster. */
+  private ServerWatch.Server engine(Running present) {
+    LeaderAdmin leaders = present.participant().leaders();
+    return memory
+        .engine()
+        .of(
+            leaders.server(),
+            () ->
+                leaders.read(
+                    leaders.node() == null ? leaders.defaultName() : present.names().getLast()));
   }
 
   @Override
@@ -240,17 +298,19 @@ final class RuntimeAdmin implements ElectionAdmin {
     return node == null ? List.of() : node.monitor().status().members();
   }
 
-  private static List<Overview.Name> elections(Running present, List<String> problems) {
+  private List<Overview.Name> elections(Running present, List<String> problems) {
     LeaderAdmin leaders = present.participant().leaders();
     List<String> names = present.names();
     List<Overview.Name> shown = new ArrayList<>();
-    long began = System.nanoTime();
+    Queue<Overview.Name> read = new ConcurrentLinkedQueue<>();
     try {
-      do {
-        shown.add(present.read(names.get(shown.size())));
-      } while (shown.size() < names.size() && System.nanoTime() - began < READING_NANOS);
+      engine(present).ask(() -> readFirst(present, names, read));
     } catch (LeaseException failure) {
       problems.add(LeaderAdmin.UNREADABLE + failure.getMessage());
+    }
+    shown.addAll(read);
+    if (problems.isEmpty() && System.nanoTime() - memory.nextSearchNanos().get() >= 0) {
+      findLocks(present);
     }
     for (String name : names.subList(shown.size(), names.size())) {
       Optional<Leader> known =
@@ -266,6 +326,17 @@ final class RuntimeAdmin implements ElectionAdmin {
     return shown;
   }
 
+  /** Adds each name at once, since the overview may not wait for the last. */
+  private static Queue<Overview.Name> readFirst(
+      Running present, List<String> names, Queue<Overview.Name> read) throws LeaseException {
+    long began = System.nanoTime();
+    Iterator<String> rest = names.iterator();
+    do {
+      read.add(present.read(rest.next()));
+    } while (rest.hasNext() && System.nanoTime() - began < READING_NANOS);
+    return read;
+  }
+
   private static Overview.Group describe(Partitions group) {
     return new Overview.Group(
         group.name(),
@@ -275,12 +346,14 @@ final class RuntimeAdmin implements ElectionAdmin {
 
   private JobAdmin jobs() {
     Running present = require(running.get());
-    String application = present.participant().leaders().defaultName();
+    LeaderAdmin leaders = present.participant().leaders();
+    boolean isRaft = leaders.engine().get().equals(Engine.RAFT);
     return new JobAdmin(
         present.jobs(),
         present.names(),
-        application,
-        guards.stream().flatMap(JobGuards::started).toList());
+        leaders.defaultName(),
+        guards.stream().flatMap(JobGuards::started).toList(),
+        small -> isRaft ? memory.database().of("the database", small) : engine(present));
   }
 
   @Override
@@ -352,13 +425,18 @@ final class RuntimeAdmin implements ElectionAdmin {
   }
 
   @Override
+  public Map<String, Duration> silentRuns() {
+    return jobs().silentRuns();
+  }
+
+  @Override
   public Optional<String> location(String job) {
     return require(running.get()).participant().jobs().flatMap(own -> own.store().location(job));
   }
 
   @Override
   public ElectionAdmin withLogin(String name) {
-    return new RuntimeAdmin(running, guards, census, Objects.requireNonNull(name, "login"));
+    return new RuntimeAdmin(running, guards, memory, Objects.requireNonNull(name, "login"));
   }
 
   @Override
@@ -413,12 +491,20 @@ final class RuntimeAdmin implements ElectionAdmin {
   /** Only its holder knows a name of {@code runExclusively}. A key is known by its lock. */
   private Running holdingOrKnowing(String election) {
     Running present = require(running.get());
-    return present.named().usesLocks() && present.participant().leaders().holds(election)
-        ? present
-        : knowing(KeyedNames.lockOf(election));
+    if (present.named().usesLocks() && present.participant().leaders().holds(election)) {
+      return present;
+    }
+    String lock = KeyedNames.lockOf(election);
+    if (KeyedNames.isKey(election) && !present.hasKeys(lock)) {
+      findLocks(present);
+    }
+    return knowing(lock);
   }
 
-  /** Other applications may share the server, so only this replica's names are changed. */
+  /**
+   * Other applications may share the server, so only this replica's names are changed. A key does
+   * not tell its application, so each lock that was found counts too.
+   */
   private Running knowing(String election) {
     Running present = require(running.get());
     if (!present.names().contains(election) && !present.isOnlyInCode(election)) {

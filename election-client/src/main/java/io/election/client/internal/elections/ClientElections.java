@@ -212,13 +212,23 @@ public final class ClientElections implements LeaseControl {
   }
 
   @Override
-  public HeldKeys heldKeys(String lock) {
+  public HeldKeys heldKeys(String lock) throws LeaseException {
     return keyLists.of(lock);
+  }
+
+  @Override
+  public HeldKeys ownKeys(String lock, LeaseException failure) {
+    return keyLists.ownOf(lock, failure);
   }
 
   @Override
   public HeldKeys heldNames(Predicate<String> isWanted) {
     return keyLists.ofNames(isWanted);
+  }
+
+  @Override
+  public void findLocksWithKeys() throws LeaseException {
+    keyLists.findLocks();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.election.client.internal.elections;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
 import io.election.api.Leader;
 import io.election.api.admin.Overview.HeldKey;
 import io.election.api.admin.Overview.HeldKeys;
@@ -11,6 +13,7 @@ import io.election.client.partition.HolderList;
 import io.election.tasks.internal.calls.HoldingCall;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +34,7 @@ final class KeyLists {
   private static final int MOST_SHOWN = 50;
   private static final int MOST_LOCKS = 100;
 
-  /** A later grant of a key tends to have a higher token. */
+  /** A later grant of a key tends to have a higher token, but only on etcd is that certain. */
   private static final Comparator<HeldKey> OLDEST_FIRST =
       Comparator.comparing(HeldKey::age)
           .reversed()
@@ -40,6 +44,9 @@ final class KeyLists {
   private final LeaseKeeper keeper;
   private final Client client;
   private final Set<String> locks = ConcurrentHashMap.newKeySet();
+
+  /** Apart from the own ones, which the locks of other replicas must not crowd out. */
+  private final Set<String> foundLocks = ConcurrentHashMap.newKeySet();
 
   /** By lock, when each hold of its latest list was first seen. Backends store no such time. */
   private final Map<String, Map<Grant, Long>> firstSeen = new ConcurrentHashMap<>();
@@ -53,29 +60,52 @@ final class KeyLists {
 
   /** Notes the lock of a name, if that is a key. */
   void opened(String name) {
-    if (KeyedNames.isKey(name) && locks.size() < MOST_LOCKS) {
-      locks.add(KeyedNames.lockOf(name));
+    note(name, locks);
+  }
+
+  /** Notes the locks of the keys that any client holds, with one bounded list. Blocks. */
+  void findLocks() throws LeaseException {
+    keeper
+        .someHolders(KeyedNames.PREFIX, MOST_READ)
+        .holders()
+        .keySet()
+        .forEach(name -> note(name, foundLocks));
+  }
+
+  private static void note(String name, Set<String> known) {
+    if (KeyedNames.isKey(name) && known.size() < MOST_LOCKS) {
+      known.add(KeyedNames.lockOf(name));
     }
   }
 
   Set<String> locks() {
-    return Set.copyOf(locks);
+    return Stream.concat(locks.stream(), foundLocks.stream()).collect(toUnmodifiableSet());
   }
 
   /** Reads the keys of a lock with one bounded list. Blocks. */
-  HeldKeys of(String lock) {
-    String prefix = KeyedNames.PREFIX + lock + "=";
+  HeldKeys of(String lock) throws LeaseException {
+    HolderList list = keeper.someHolders(prefixOf(lock), MOST_READ);
+    return withOwn(
+        lock,
+        listed(lock, list.holders()),
+        list.isComplete() ? null : "the engine has listed only a part of the keys");
+  }
+
+  HeldKeys ownOf(String lock, LeaseException failure) {
+    return withOwn(
+        lock, List.of(), "the keys of other replicas cannot be read: " + failure.getMessage());
+  }
+
+  private HeldKeys withOwn(String lock, List<HeldKey> listed, @Nullable String gap) {
+    String prefix = prefixOf(lock);
     Map<String, HeldKey> keys = new HashMap<>();
-    String gap;
-    try {
-      HolderList list = keeper.someHolders(prefix, MOST_READ);
-      listed(lock, list.holders()).forEach(key -> keys.put(key.name(), key));
-      gap = list.isComplete() ? null : "the engine has listed only a part of the keys";
-    } catch (LeaseException failure) {
-      gap = "the keys of other replicas cannot be read: " + failure.getMessage();
-    }
+    listed.forEach(key -> keys.put(key.name(), key));
     own(name -> name.startsWith(prefix)).forEach(key -> keys.put(key.name(), key));
     return oldestOf(keys.values(), gap);
+  }
+
+  private static String prefixOf(String lock) {
+    return KeyedNames.PREFIX + lock + "=";
   }
 
   /** Returns this client's holds of the wanted names that are no keys. */
@@ -127,8 +157,21 @@ final class KeyLists {
     return new HeldKey(name, key, holder, age, true, call.description(), true);
   }
 
-  private static HeldKeys oldestOf(Collection<HeldKey> keys, @Nullable String gap) {
+  /**
+   * An age that is not exact may be far too low. So the holders of such keys take turns with each
+   * other and with the exact ones, and no replica's many keys hide the one that hangs on another.
+   */
+  static HeldKeys oldestOf(Collection<HeldKey> keys, @Nullable String gap) {
+    record Ranked(HeldKey key, int turn) {}
+    Map<String, Integer> turns = new HashMap<>();
+    List<Ranked> ranked = new ArrayList<>();
+    for (HeldKey key : keys.stream().sorted(OLDEST_FIRST).toList()) {
+      String queue = key.isAgeExact() ? "" : key.holder().id();
+      ranked.add(new Ranked(key, turns.merge(queue, 1, Integer::sum)));
+    }
+    ranked.sort(
+        Comparator.comparingInt(Ranked::turn).thenComparing(each -> each.key().isAgeExact()));
     return new HeldKeys(
-        keys.size(), keys.stream().sorted(OLDEST_FIRST).limit(MOST_SHOWN).toList(), gap);
+        keys.size(), ranked.stream().limit(MOST_SHOWN).map(Ranked::key).toList(), gap);
   }
 }

@@ -82,6 +82,7 @@ public final class AdminRoutes {
           || System.nanoTime() - cached.atNanos() > FRESH_NANOS) {
         if (cached != null && cached.actions() != done) {
           summaries.clear();
+          keys.outdate();
         }
         Overview overview = admin.overview();
         summaries.refresh(overview.jobs(), System.nanoTime());
@@ -148,7 +149,8 @@ public final class AdminRoutes {
           HeldKeyTexts.json(
               request.get("name").isNull()
                   ? admin.heldTasks()
-                  : admin.heldKeys(field(request, "name"))));
+                  : admin.heldKeys(field(request, "name")),
+              admin));
     } catch (AdminException failure) {
       return Answer.of(failure);
     }
@@ -170,7 +172,11 @@ public final class AdminRoutes {
       }
       case "run" -> {
         admin.runNow(name);
-        yield "the leader was asked to run job " + name + " once";
+        yield admin.declaredJobs().contains(name)
+            ? "the leader was asked to run job " + name + " once"
+            : "a run of job "
+                + name
+                + " is requested, but this replica lacks the job; the request waits for a leader that has it";
       }
       case "abandon" -> {
         admin.abandon(name, field(request, "run"));

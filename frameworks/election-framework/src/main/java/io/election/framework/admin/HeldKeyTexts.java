@@ -2,10 +2,12 @@ package io.election.framework.admin;
 
 import static java.util.stream.Collectors.joining;
 
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview.HeldKey;
 import io.election.api.admin.Overview.HeldKeys;
 import io.election.api.json.JsonValue;
 import io.election.api.named.ElectionName;
+import java.util.List;
 
 /** Writes held keys for a caller who may make changes. */
 public final class HeldKeyTexts {
@@ -36,14 +38,27 @@ public final class HeldKeyTexts {
         + ")";
   }
 
-  static JsonValue json(HeldKeys keys) {
+  /** Returns the holders that were asked to release one of these keys, and have yet to do so. */
+  static List<String> releasing(HeldKeys keys, ElectionAdmin admin) {
+    return keys.oldest().stream()
+        .filter(key -> isReleasing(key, admin))
+        .map(key -> key.holder().id())
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isReleasing(HeldKey key, ElectionAdmin admin) {
+    return admin.handOverOf(key.name()).isPresent();
+  }
+
+  static JsonValue json(HeldKeys keys, ElectionAdmin admin) {
     return JsonValue.object(
         "count", keys.count(),
         "gap", keys.gap(),
-        "keys", keys.oldest().stream().map(HeldKeyTexts::json).toList());
+        "keys", keys.oldest().stream().map(key -> json(key, admin)).toList());
   }
 
-  private static JsonValue json(HeldKey key) {
+  private static JsonValue json(HeldKey key, ElectionAdmin admin) {
     return JsonValue.object(
         "name", key.name(),
         "key", key.key(),
@@ -51,6 +66,7 @@ public final class HeldKeyTexts {
         "ageMs", key.age().toMillis(),
         "ageExact", key.isAgeExact(),
         "call", key.call(),
+        "releasing", isReleasing(key, admin),
         "mayRelease", key.mayRelease());
   }
 }

@@ -52,8 +52,12 @@ public final class HistoryAdmin {
   public JobHistory read(String id) {
     Optional<JobRecord> record;
     try {
-      jobs.requireKnown(id);
-      record = jobs.record(id);
+      record =
+          jobs.server.ask(
+              () -> {
+                jobs.requireKnown(id);
+                return jobs.record(id);
+              });
     } catch (LeaseException failure) {
       return isOn ? inMemory(id, String.valueOf(failure.getMessage())) : OFF;
     }
@@ -102,10 +106,13 @@ public final class HistoryAdmin {
         stored.add(id);
       }
     }
-    if (store != null && !stored.isEmpty()) {
+    StoredHistories present = store;
+    if (present != null && !stored.isEmpty()) {
       try {
-        String failure = store.writeFailure().orElse(null);
-        store.read(stored).forEach((id, history) -> found.put(id, shown(id, history, failure)));
+        String failure = present.writeFailure().orElse(null);
+        jobs.server
+            .ask(() -> present.read(stored))
+            .forEach((id, history) -> found.put(id, shown(id, history, failure)));
       } catch (LeaseException failure) {
         stored.forEach(id -> found.put(id, inMemory(id, String.valueOf(failure.getMessage()))));
       }

@@ -28,6 +28,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,22 +51,34 @@ public final class JobAdmin {
   private final String defaultElection;
   private final Map<String, ScheduledJob> local = new HashMap<>();
 
+  /** Only readings pass it. A change waits for its answer. */
+  final ServerWatch.Server server;
+
   /**
    * Sends nothing yet.
    *
    * @param elections only their jobs are shown and changed, since other applications may share the
    *     store
+   * @param watch returns the store's server, if it is given a small reading of the store
    */
   public JobAdmin(
       Optional<JobDriver> driver,
       List<String> elections,
       String defaultElection,
-      List<ScheduledJob> jobs) {
+      List<ScheduledJob> jobs,
+      Function<ServerWatch.Reading<?>, ServerWatch.Server> watch) {
     this.driver = driver;
     this.defaultElection = defaultElection;
     this.store = driver.map(JobDriver::store).orElse(null);
     this.elections = Set.copyOf(elections);
     jobs.forEach(job -> local.put(job.declared().in(defaultElection).id(), job));
+    this.server = watch.apply(this::readLittle);
+  }
+
+  /** A read of a record would create a missing table, unless a job needs that anyway. */
+  private Object readLittle() throws LeaseException {
+    List<String> own = local.keySet().stream().filter(this::usesStore).limit(1).toList();
+    return store == null ? own : own.isEmpty() ? store.ids() : store.read(own);
   }
 
   /** Returns the jobs that are not retired, and reports a store that fails. */
@@ -73,12 +87,11 @@ public final class JobAdmin {
     Map<String, JobStore.Entry> found = Map.of();
     String ifMissing = NO_RECORD;
     try {
-      if (store != null) {
-        JobCensus.Records records =
-            census.read(
-                store,
-                ids.stream().filter(this::usesStore).collect(Collectors.toSet()),
-                id -> !local.containsKey(id) && election(id).isPresent());
+      JobStore present = store;
+      if (present != null) {
+        Set<String> own = ids.stream().filter(this::usesStore).collect(Collectors.toSet());
+        Predicate<String> isOther = id -> !local.containsKey(id) && election(id).isPresent();
+        JobCensus.Records records = server.ask(() -> census.read(present, own, isOther));
         found = records.listed();
         ids.addAll(found.keySet());
         if (records.omitted() > 0) {
@@ -109,7 +122,8 @@ public final class JobAdmin {
   /** Returns one job, also a retired one. */
   public Optional<Overview.Job> find(String id) {
     try {
-      return isKnown(id) ? Optional.of(describe(id, entry(id), NO_RECORD)) : Optional.empty();
+      return server.ask(
+          () -> isKnown(id) ? Optional.of(describe(id, entry(id), NO_RECORD)) : Optional.empty());
     } catch (LeaseException failure) {
       throw new AdminException(Kind.UNAVAILABLE, STORE_FAILS + failure.getMessage());
     }
@@ -130,6 +144,13 @@ public final class JobAdmin {
   public Map<String, Instant> nextRetries() {
     Map<String, Instant> times = new HashMap<>();
     local.forEach((id, job) -> job.nextRetry().ifPresent(time -> times.put(id, time)));
+    return times;
+  }
+
+  /** See {@link io.election.api.admin.ElectionAdmin#silentRuns}. */
+  public Map<String, Duration> silentRuns() {
+    Map<String, Duration> times = new HashMap<>();
+    local.forEach((id, job) -> job.silence().ifPresent(time -> times.put(id, time)));
     return times;
   }
 

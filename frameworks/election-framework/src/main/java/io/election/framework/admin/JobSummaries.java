@@ -55,6 +55,7 @@ final class JobSummaries {
   private final Map<String, Known> known = new LinkedHashMap<>();
   private Set<String> declared = Set.of();
   private Map<String, Instant> retries = Map.of();
+  private Map<String, Duration> silences = Map.of();
 
   JobSummaries(ElectionAdmin admin) {
     this.admin = admin;
@@ -68,6 +69,7 @@ final class JobSummaries {
   void refresh(List<Overview.Job> jobs, long nanos) {
     declared = admin.declaredJobs();
     retries = admin.nextRetries();
+    silences = admin.silentRuns();
     known.keySet().retainAll(jobs.stream().map(Overview.Job::id).collect(Collectors.toSet()));
     List<Overview.Job> stale = jobs.stream().filter(job -> isStale(job, nanos)).toList();
     Map<String, JobHistory> read =
@@ -120,6 +122,7 @@ final class JobSummaries {
     Optional<HistoryEntry> latestRun = latestRun(history);
     boolean hasFailed = hasFailed(record, latestRun);
     Optional<Kind> laterEnd = laterEnd(record, latestRun);
+    Duration silence = silences.get(job.id());
     return JsonValue.object(
         "failed",
         counts && hasFailed && !laterEnd.equals(Optional.of(Kind.SUCCEEDED)),
@@ -135,6 +138,8 @@ final class JobSummaries {
         text(miss.map(JobHistoryEvent::due)),
         "nextRetry",
         hasFailed ? text(nextRetry(job)) : null,
+        "silentMs",
+        silence == null || !OverviewJson.isRunning(job) ? null : silence.toMillis(),
         "recent",
         chart(history),
         "declared",

@@ -25,11 +25,17 @@ final class KeyCensus {
   private final LongSupplier clock;
   private final Map<String, Count> counts = new HashMap<>();
 
-  private record Count(JsonValue json, long atNanos) {}
+  private record Count(JsonValue json, List<String> releasing, long atNanos) {}
 
   KeyCensus(ElectionAdmin admin, LongSupplier clock) {
     this.admin = admin;
     this.clock = clock;
+  }
+
+  /** Makes every count old, since an action may have changed it. */
+  void outdate() {
+    long old = clock.getAsLong() - FRESH_NANOS;
+    counts.replaceAll((_, count) -> new Count(count.json(), count.releasing(), old));
   }
 
   /** Renews the counts that are old, the oldest first. */
@@ -49,7 +55,7 @@ final class KeyCensus {
       if (ageOf(lock, began) >= FRESH_NANOS && clock.getAsLong() - began < READING_NANOS) {
         Overview.HeldKeys keys = admin.heldKeys(lock);
         JsonValue json = JsonValue.object("count", keys.count(), "complete", keys.gap() == null);
-        counts.put(lock, new Count(json, clock.getAsLong()));
+        counts.put(lock, new Count(json, HeldKeyTexts.releasing(keys, admin), clock.getAsLong()));
       }
     }
   }
@@ -57,6 +63,12 @@ final class KeyCensus {
   private long ageOf(String lock, long now) {
     Count count = counts.get(lock);
     return count == null ? Long.MAX_VALUE : now - count.atNanos();
+  }
+
+  /** See {@link HeldKeyTexts#releasing}. */
+  List<String> releasing(String lock) {
+    Count count = counts.get(lock);
+    return count == null ? List.of() : count.releasing();
   }
 
   /** Returns null for a name without keys, and for a lock that is not counted yet. */

@@ -86,13 +86,42 @@ public record LeaderAdmin(
   }
 
   /** See {@link LeaseControl#heldKeys}. */
-  public Overview.HeldKeys heldKeys(String lock) {
-    return leases().heldKeys(lock);
+  public Overview.HeldKeys heldKeys(String lock) throws LeaseException {
+    Overview.HeldKeys keys = leases().heldKeys(lock);
+    for (Overview.HeldKey key : keys.oldest()) {
+      // On etcd, only a read of one name shows whether its release is still wanted.
+      if (ClientInternals.lastPreferred(client.get(), key.name()).isPresent()) {
+        leases().holder(key.name());
+      }
+    }
+    return keys;
+  }
+
+  /** See {@link LeaseControl#ownKeys}. */
+  public Overview.HeldKeys ownKeys(String lock, LeaseException failure) {
+    return leases().ownKeys(lock, failure);
   }
 
   /** See {@link LeaseControl#heldNames}. */
   public Overview.HeldKeys heldNames(Predicate<String> isWanted) {
     return leases().heldNames(isWanted);
+  }
+
+  /** See {@link LeaseControl#findLocksWithKeys}. Returns all locks with keys. */
+  public Set<String> findLocksWithKeys() throws LeaseException {
+    leases().findLocksWithKeys();
+    return locksWithKeys();
+  }
+
+  /** Names the engine's server as the subject of a sentence. */
+  public String server() {
+    return switch (engine.get().name()) {
+      case "jdbc" -> "the database";
+      case "etcd" -> "etcd";
+      case "kubernetes" -> "the API server";
+      case "raft" -> "the cluster";
+      default -> "the engine";
+    };
   }
 
   /** See {@link LeaseControl#locksWithKeys}. */
@@ -153,10 +182,13 @@ public record LeaderAdmin(
       }
       if (!(client.get() instanceof LeasedElections)) {
         throw refused(
-            "on the engine raft only the holder can drain and release a name; ask replica "
+            "on the engine raft only the holder can drain and release a name; ask "
+                + (node == null ? "replica " : "node ")
                 + holder.id());
       }
       transfer(name, StoredTexts.RELEASED, token);
+      // This read lets handOver show the request.
+      leases().holder(name);
     } catch (LeaseException failure) {
       throw unconfirmed(failure);
     }

@@ -31,6 +31,7 @@ final class OverviewJson {
       KeyCensus keys,
       @Nullable String changeHint,
       Instant now) {
+    Overview.HeldKeys tasks = admin.heldTasks();
     boolean usesDefault = admin.usesDefaultElection();
     Map<String, List<Overview.Job>> runs =
         overview.jobs().stream()
@@ -43,7 +44,7 @@ final class OverviewJson {
                     election(
                             each, usesDefault || !each.name().equals(overview.application()), admin)
                         .with(work(each, runs.getOrDefault(each.name(), List.of()), admin))
-                        .with(JsonValue.object("heldKeys", keys.of(each.name()))))
+                        .with(keys(each, keys, admin)))
             .toList();
     List<JsonValue> jobs =
         overview.jobs().stream()
@@ -77,7 +78,9 @@ final class OverviewJson {
         "elections",
         elections,
         "heldTasks",
-        admin.heldTasks().count(),
+        tasks.count(),
+        "releasesTask",
+        !HeldKeyTexts.releasing(tasks, admin).isEmpty(),
         "members",
         admin.members().stream().map(OverviewJson::member).toList(),
         "partitions",
@@ -115,6 +118,16 @@ final class OverviewJson {
         admin.hasKeys(election.name()),
         "calls",
         isOnDemand ? admin.callsOf(election.name()).map(OverviewJson::calls).orElse(null) : null);
+  }
+
+  private static JsonValue keys(Overview.Name election, KeyCensus keys, ElectionAdmin admin) {
+    String name = election.name();
+    Leader holder = election.holder();
+    List<String> releasing =
+        holder != null && admin.isOnDemand(name) && admin.handOverOf(name).isPresent()
+            ? List.of(holder.id())
+            : keys.releasing(name);
+    return JsonValue.object("heldKeys", keys.of(name), "releasing", releasing);
   }
 
   /** The run of a job keeps its lock from other work even after the lease has been released. */

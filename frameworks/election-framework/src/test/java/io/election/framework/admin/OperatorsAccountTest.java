@@ -147,6 +147,14 @@ class OperatorsAccountTest {
   }
 
   @Test
+  void noRunIsPromisedForAJobThatThisReplicaLacks() {
+    JsonValue request = JsonValue.object("action", "run", "name", record.id());
+
+    assertThat(new AdminRoutes(new Application(), null).act(request).body())
+        .contains("the request waits for a leader that has it");
+  }
+
+  @Test
   void runKeepsItsLockAfterTheLeaseIsReleased() {
     record = RUNNING;
     isLock = true;

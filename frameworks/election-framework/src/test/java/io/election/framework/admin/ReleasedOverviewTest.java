@@ -154,6 +154,11 @@ class ReleasedOverviewTest {
     }
 
     @Override
+    public Map<String, Duration> silentRuns() {
+      return Map.of("running", SECOND);
+    }
+
+    @Override
     public Optional<String> location(String job) {
       return Optional.of("web-1");
     }

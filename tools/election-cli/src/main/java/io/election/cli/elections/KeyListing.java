@@ -39,7 +39,16 @@ final class KeyListing {
   private void add(String lock, List<JsonValue> oldest, long count) {
     keys.addAll(oldest);
     if (oldest.size() < count) {
-      notes.add("these are the oldest " + oldest.size() + " of " + count + " keys of " + lock);
+      boolean isOrdered =
+          oldest.stream().allMatch(key -> Boolean.TRUE.equals(key.get("ageExact").scalar()));
+      notes.add(
+          "these are "
+              + (isOrdered ? "the oldest " : "")
+              + oldest.size()
+              + " of "
+              + count
+              + " keys of "
+              + lock);
     }
   }
 

@@ -82,7 +82,7 @@ class ApplicationCommandsTest {
             "KEY|HOLDER|AGE|TOKEN|CALL|NAME",
             "\"ada\\u001b\"|web-2|5 min|8|Accounts#pay|election-key/account=~f0",
             "7|web-1|>= 4 s|9|-|election-key/account=7");
-    assertThat(ran.err()).contains("the oldest 2 of 70 keys", "the list is full");
+    assertThat(ran.err()).contains("these are 2 of 70 keys", "the list is full");
   }
 
   @Test
