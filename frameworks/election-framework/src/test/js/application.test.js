@@ -2,9 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { begun, progressInWords, sendRest } from '../../main/resources/io/election/framework/dashboard/page/dashboard/bulk-progress.js';
 import { JobChanges } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-changes.js';
-import { entryOf, lastRunInWords, presentEntryOf, stateOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-state.js';
-import { inLocalTime, matches } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-words.js';
-import { notesOf, questionOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/name-words.js';
+import { rowsOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-order.js';
+import { entryOf, lastRunInWords, nextRunInWords, presentEntryOf, stateOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-state.js';
+import { silenceOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-trouble.js';
+import { inLocalTime, matches, runInWords } from '../../main/resources/io/election/framework/dashboard/page/dashboard/job-words.js';
+import { listInWords, moveHint, notesOf, questionOf } from '../../main/resources/io/election/framework/dashboard/page/dashboard/name-words.js';
+import { advice, outageOf, problemsInWords } from '../../main/resources/io/election/framework/dashboard/page/dashboard/problem-words.js';
 import { Replicas } from '../../main/resources/io/election/framework/dashboard/page/dashboard/replicas.js';
 import { time } from '../../main/resources/io/election/framework/dashboard/page/dashboard/words.js';
 
@@ -109,4 +112,69 @@ test('a run that has reached its time limit is told from other abandoned runs', 
   const words = (error) => lastRunInWords({ lastRun: { attempt: 1, replica: 'web-1' }, running: null, result: { outcome: 'ABANDONED', error } });
   assert.equal(words('the run reached its time limit of 30m'), 'timed out on web-1');
   assert.equal(words(''), 'abandoned on web-1');
+});
+
+test('an outage is blamed on its server, once', () => {
+  const problems = ['the leaders cannot be read', 'the job store fails'].map((effect) => `${effect}: the database does not answer: refused`);
+  assert.equal(outageOf(problems), 'The database does not answer');
+  assert.equal(problemsInWords([...problems, 'a listener has stopped']),
+    'The leaders cannot be read, and the job store fails: the database does not answer: refused. A listener has stopped.');
+  assert.equal(outageOf(['the job store fails: no such column']), null);
+  assert.doesNotMatch(advice(new DOMException('', 'TimeoutError')), /login/);
+});
+
+test('a list of keys claims an order only if it knows every age', () => {
+  const words = (...exact) => listInWords({ keys: exact.map((ageExact) => ({ ageExact })), count: 71, gap: null }, 'noon').join('. ');
+  assert.match(words(true, true), /the oldest 2$/);
+  assert.match(words(true, false), /2 of them; .* not in order of age$/);
+});
+
+test('a row that keeps its place hides no job on which a button acts', () => {
+  const [a, b, c] = [...'abc'].map((id) => ({ id }));
+  assert.deepEqual(rowsOf(['a', 'gone'], [b, c, a], [b, c], 2), { rows: [a, b, c], leftOut: 0 });
+  assert.deepEqual(rowsOf(['c', 'a'], [a, b, c], [a, b, c], 2), { rows: [c, a], leftOut: 1 });
+  assert.deepEqual(rowsOf([], [a, b, c], [b, c], 1), { rows: [b], leftOut: 1 });
+});
+
+test('a release is shown with its holder, whichever replica answers, until no key is held', () => {
+  const replicas = new Replicas();
+  const notes = (replica, count, releasing) => {
+    const lock = { name: 'account', onDemand: true, hasKeys: true, holder: null, token: null, heldKeys: { count }, releasing };
+    return notesOf(replicas.join({ replica, jobs: [], elections: [lock] }, 0)[0], 25_000).map(plain);
+  };
+  const expected = ['Releasing a key: web-1 waits at most 25 s for its call'];
+  assert.deepEqual([notes('web-1', 1, ['web-1']), notes('web-2', 1, []), notes('web-2', 1, ['web-1'])], [expected, expected, expected]);
+  assert.deepEqual(notes('web-2', 0, []), []);
+});
+
+test('a run on a silent replica is not green', () => {
+  const job = { troubles: [], running: { alive: true }, silentMs: 17_000, lastRun: { replica: 'web-1', started: NOON } };
+  const { tone, name, detail } = stateOf(job, Date.parse(NOON));
+  assert.deepEqual([tone, name, plain(detail)], ['wait', 'Replica silent', 'web-1 has not renewed its run for 17 s']);
+  assert.equal(presentEntryOf({ started: NOON, alive: true, silentMs: 17_000 }).tone, 'wait');
+  assert.deepEqual(silenceOf([job, { silentMs: null }]), ['wait', '1 run is on a silent replica']);
+  assert.equal(stateOf({ ...job, silentMs: null, running: { alive: null } }, 0).tone, 'plain');
+});
+
+test('no run is promised for a job that this replica lacks', () => {
+  assert.match(runInWords([{ declared: true }]), /^The leader runs the job once[^.]*\.$/);
+  assert.match(runInWords([{ declared: false }]), /^This replica lacks the job\./);
+  assert.match(runInWords([{ declared: true }, { declared: false }]), /lacks 1 of these jobs/);
+  assert.equal(stateOf({ troubles: [], runRequested: true, declared: false }, 0).detail, 'waits for a leader that has the job');
+});
+
+test('a next run is never in the past', () => {
+  const words = (seconds, running) => plain(nextRunInWords({ nextRetry: null, nextDue: NOON, running }, Date.parse(NOON) + seconds * 1000));
+  assert.deepEqual([words(-5), words(5), words(79, {})], ['in 5 s', 'due, 5 s late', 'due during this run']);
+});
+
+test('a member is called a node', () => {
+  assert.equal(lastRunInWords({ lastRun: { replica: '1' }, running: null, result: null }), 'on node 1');
+  assert.match(plain(questionOf({ name: 'orders', holder: { name: '1' }, runs: [] }, 5_000, '2').text), /^Node 1 starts .* to node 2,/);
+});
+
+test('an election without a Move button says where to find one', () => {
+  assert.equal(moveHint([held('orders'), held('stock', { onDemand: true, mayTransfer: false })], 'jdbc'), '');
+  assert.match(moveHint([held('orders', { mayTransfer: false })], 'jdbc'), /replica that should lead/);
+  assert.match(moveHint([held('orders', { mayTransfer: false })], 'raft'), /command/);
 });

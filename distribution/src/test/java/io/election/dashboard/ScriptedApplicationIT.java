@@ -465,6 +465,25 @@ class ScriptedApplicationIT extends ScriptedDashboard {
   }
 
   @Test
+  void jobThatFailsWhileRowsKeepTheirPlacesIsShownWithItsButton() {
+    String overview = ScriptedJobs.overview(2);
+    page.takeTime();
+    show(overview);
+    browser.findElement(By.xpath("//button[.='Failed 1']")).click();
+    press("Run now: Billing#send");
+    page.answer("yes");
+    awaitText(this::answers, "Stored.");
+
+    served =
+        overview
+            .replace("\"failed\":true", "\"failed\":false")
+            .replaceAll("(region[12]\",)", "$1\"failed\":true,");
+
+    awaitText(this::jobs, "Run 2 jobs");
+    assertThat(namesOnPage()).containsExactly("Billing#send", "Archive#region1", "Archive#region2");
+  }
+
+  @Test
   void eachActionCarriesAFreshCsrfToken() {
     show(ScriptedJobs.overview(1));
     assertThat(jobs()).contains("Not declared on this replica. Its record is the row");
@@ -534,7 +553,7 @@ class ScriptedApplicationIT extends ScriptedDashboard {
     served = OF_A_MEMBER.replace("\"name\":\"1\"", "\"name\":\"2\"");
     page.offline(false);
     awaitText(page::headline, "Node 2 leads");
-    assertThat(page.history()).contains("orders moved from 1 to 2.");
+    assertThat(page.history()).contains("orders moved from node 1 to node 2.");
   }
 
   @Test
@@ -614,7 +633,7 @@ class ScriptedApplicationIT extends ScriptedDashboard {
         .containsSubsequence(
             "(runExclusively)", "1 key held", "account", "at least 1,000 keys held");
     press("Held keys of account");
-    awaitText(this::heldKeys, "These are the oldest 50. Only a part.");
+    awaitText(this::heldKeys, "These are 50 of them;");
     assertThat(heldKeys())
         .contains(
             "<img src=x onerror=alert(1)>",

@@ -3,7 +3,8 @@ import { begun, jobsInWords, progressInWords, sendRest } from './bulk-progress.j
 import { confirm } from './dialogs.js';
 import { element, find } from './elements.js';
 import { sendJson } from './http.js';
-import { questionOf } from './name-words.js';
+import { runInWords } from './job-words.js';
+import { questionOf, who } from './name-words.js';
 import { sentence, shown } from './words.js';
 
 /** A hand-over among members waits up to 30 s for the drain. */
@@ -11,7 +12,7 @@ const TIMEOUT_MS = 40_000;
 const REFUSED_BY_RULES = 'the application’s security rules refuse the action (403): your login lacks a role, or they did not accept its CSRF token';
 const OVERLAP = 'The job stops waiting for this run, and interrupts it. If its code still works, the next run can overlap it.';
 const FOR_MANY = {
-  run: ['Run', 'The leader runs each job once, within a few seconds or after its current run.'],
+  run: ['Run'],
   pause: ['Pause', 'No replica begins a scheduled run until you resume them. Those runs are not caught up.'],
   resume: ['Resume', 'They follow their schedules again.'],
   forget: ['Forget', 'They leave this list. Their last runs and pauses are kept, and a leader that has such a job plans it again.'],
@@ -31,9 +32,13 @@ export class Actions {
   constructor(isStale, onDone) {
     this.#isStale = isStale;
     this.#onDone = onDone;
+    // The first click of a double click may put another action, or the answer to a question, under the pointer.
+    for (const place of document.querySelectorAll('#jobs tbody, #jobs .bulk, #elections tbody, #confirm')) {
+      place.addEventListener('click', ignoreRepeated, { capture: true });
+    }
   }
 
-  onJob(action, { id, label, running, paused, mayRun, mayForget }) {
+  onJob(action, { id, label, running, paused, mayRun, mayForget, declared }) {
     const refusal = {
       abandon: running === null && 'has no known run to abandon',
       forget: !mayForget && 'is already forgotten',
@@ -45,7 +50,7 @@ export class Actions {
     }
     const question = {
       pause: { title: `Pause ${label}?`, text: 'No replica begins a scheduled run until you resume the job. Those runs are not caught up.', yes: 'Pause' },
-      run: { title: `Run ${label} now?`, text: 'The leader runs the job once, within a few seconds or after its current run.', yes: 'Run now' },
+      run: { title: `Run ${label} now?`, text: runInWords([{ declared }]), yes: 'Run now' },
       abandon: { title: `Abandon the run of ${label}?`, text: OVERLAP, yes: 'Abandon' },
       forget: { title: `Forget ${label}?`, text: 'The job leaves this list. Its last run and its pause are kept, and a leader that has the job plans it again.', yes: 'Forget' },
     }[action];
@@ -60,7 +65,7 @@ export class Actions {
   /** @param {import('./bulk-progress.js').Progress} before */
   #onRest(before, isRetry) {
     const { action, total, rest } = before;
-    const [name, text] = FOR_MANY[action];
+    const [name, text = runInWords(rest)] = FOR_MANY[action];
     const title = `${name} ${jobsInWords(rest.length)}`;
     this.#confirmed({ title: `${title}?`, text, yes: title, items: rest.map(({ label }) => label) }, async () => {
       const after = await sendRest(before, ({ id }, done) => {
@@ -87,7 +92,7 @@ export class Actions {
 
   /** Frees a lock from the run of a job. */
   abandonUnder({ name, runs: [{ id, label, running, lastRun }] }) {
-    const text = `This run on ${shown(lastRun.replica)} holds ${shown(name)}, and a release would not end it. ${OVERLAP} So can other work of the lock.`;
+    const text = `This run on ${who(lastRun.replica)} holds ${shown(name)}, and a release would not end it. ${OVERLAP} So can other work of the lock.`;
     this.#send({ action: 'abandon', name: id, run: running.id }, { title: `Abandon the run of ${label}?`, text, yes: 'Abandon' });
   }
 
@@ -113,6 +118,13 @@ export class Actions {
       this.#busy = false;
       this.#onDone();
     }
+  }
+}
+
+function ignoreRepeated(click) {
+  if (click.detail > 1) {
+    click.preventDefault();
+    click.stopPropagation();
   }
 }
 

@@ -7,20 +7,21 @@ import { HistoryList } from './history-list.js';
 import { accepts, getJson } from './http.js';
 import { JobChanges } from './job-changes.js';
 import { HistoryDialog } from './job-history.js';
-import { ranked, troubleOf } from './job-trouble.js';
+import { ranked, silenceOf, troubleOf } from './job-trouble.js';
 import { ZONE } from './job-words.js';
 import { JobsTable } from './jobs.js';
 import { LoginForm } from './login-form.js';
 import { login } from './login.js';
 import { Moves } from './moves.js';
-import { handOverInWords, notesOf, waitInWords } from './name-words.js';
+import { handOverInWords, moveHint, notesOf, waitInWords, who, whoFirst } from './name-words.js';
 import { naturally } from './names.js';
 import { PartitionGrids } from './partitions.js';
+import { advice, outageOf, problemsInWords } from './problem-words.js';
 import { Replicas } from './replicas.js';
 import { sentence, shown, time, verb, write } from './words.js';
 
 const ASK_MS = 1_000;
-/** A replica waits for its store before it answers. */
+/** A replica waits for a store that is slow, but not for a silent one. */
 const TIMEOUT_MS = 15_000;
 const MOST_NAMES = 200;
 /** With fewer jobs, the other cards are near. */
@@ -97,7 +98,7 @@ function draw() {
   document.title = `${text} – Election`;
   const isStale = failure !== null;
   const age = overview === null ? '' : ` The tables are from ${time(new Date(overview.now))}.`;
-  write(find('#caption'), failure !== null ? advice(failure) + age : overview.problems.map(sentence).join(' '));
+  write(find('#caption'), failure !== null ? advice(failure) + age : problemsInWords(overview.problems));
   if (overview === null) {
     return;
   }
@@ -127,14 +128,6 @@ function drawLinks() {
   find('#sections').hidden = overview.jobs.length < LINKED_FROM;
 }
 
-/** @param {Error} error */
-function advice(error) {
-  if ('status' in error && error.status === 401) {
-    return 'Log in above. If the application has its own login page, reload this one.';
-  }
-  return 'status' in error ? sentence(error.message) : 'The page keeps asking. If your login has expired, reload it.';
-}
-
 const hasExpired = (error) => error.reason === 'LOGIN_PAGE';
 
 /** The elections whose leaders drain. */
@@ -145,8 +138,9 @@ function headline() {
     const isUnreached = ['TypeError', 'TimeoutError'].includes(failure.name);
     return ['bad', login.missing ?? (hasExpired(failure) ? 'Your session has ended' : isUnreached ? 'This page cannot reach the replica' : 'The overview cannot be read')];
   }
-  const leaders = leadership();
-  const concerns = [leaders, troubleOf(overview.jobs)].flatMap((part) => (part && part[0] !== 'good' ? [part] : []));
+  const outage = outageOf(overview.problems);
+  const leaders = outage === null ? leadership() : ['bad', outage];
+  const concerns = [leaders, troubleOf(overview.jobs), silenceOf(overview.jobs)].flatMap((part) => (part && part[0] !== 'good' ? [part] : []));
   if (concerns.length === 0) {
     return overview.problems.length > 0 ? ['bad', 'The overview is incomplete'] : leaders;
   }
@@ -164,21 +158,20 @@ function summary(said) {
     recovered > 0 && `${recovered} ${verb(recovered, 'job', 'jobs')} recovered from a recent failure`,
     members.length > 0 && `${members.filter(({ reachable }) => reachable).length} of ${members.length} members answer`,
   ];
-  return [...(failure === null ? facts.filter(Boolean) : []), `You ${failure === null ? 'see' : 'last saw'} replica ${shown(replica)}`, `engine ${engine}`].join(' · ');
+  return [...(failure === null ? facts.filter(Boolean) : []), `You ${failure === null ? 'see' : 'last saw'} ${members.length > 0 ? who(replica) : `replica ${shown(replica)}`}`, `engine ${engine}`].join(' · ');
 }
 
 function leadership() {
   const [handing, ...others] = handOvers();
   if (handing) {
-    const node = overview.members.length > 0 && handing.name === overview.application ? 'Node ' : '';
-    return ['wait', `${node}${handOverInWords(handing, overview.application)}${others.length > 0 ? `, and ${others.length} more` : ''}`];
+    return ['wait', `${handOverInWords(handing, overview.application)}${others.length > 0 ? `, and ${others.length} more` : ''}`];
   }
   const { holder, state, inUse } = overview.elections[0] ?? {};
   if (inUse === false) {
     return headlineOfNames(overview.elections.slice(1).filter(({ onDemand }) => !onDemand));
   }
   if (holder) {
-    return ['good', `${overview.members.length > 0 ? 'Node ' : ''}${shown(holder.name)} leads`];
+    return ['good', `${whoFirst(holder.name)} leads`];
   }
   return state === 'FREE' ? ['wait', `Nobody leads ${shown(overview.application)}`] : ['bad', 'The leader is unknown'];
 }
@@ -197,7 +190,7 @@ function headlineOfNames(elections) {
   if (elections.length === 0) {
     return overview.groups.some(({ owners }) => owners.includes(null)) ? ['wait', 'A partition has no owner'] : ['good', 'Every partition has an owner'];
   }
-  return ['good', elections.length === 1 ? `${shown(elections[0].holder.name)} leads ${shown(elections[0].name)}` : 'Every election has a leader'];
+  return ['good', elections.length === 1 ? `${whoFirst(elections[0].holder.name)} leads ${shown(elections[0].name)}` : 'Every election has a leader'];
 }
 
 /** @param {boolean} isStale */
@@ -206,6 +199,7 @@ function drawNames(isStale) {
   const found = elections.filter(({ name }) => name.startsWith(search.value)).sort((one, other) => naturally(one.name, other.name));
   const rows = found.slice(0, MOST_NAMES).map((row) => ({ ...row, notes: notesOf(row, overview.drainTimeoutMs) }));
   names.show(rows, isStale);
+  write(find('#elections [data-part=state]'), overview.mayChange && !isStale ? moveHint(rows, overview.engine) : '');
   const locks = elections.filter(({ onDemand }) => onDemand).length;
   write(find('#elections-title'), locks === 0 ? 'Elections' : locks < elections.length ? 'Elections and locks' : 'Locks');
   find('#elections').hidden = elections.length === 0;

@@ -1,5 +1,5 @@
 import { element, writeBreakable } from './elements.js';
-import { countInWords } from './name-words.js';
+import { countInWords, who } from './name-words.js';
 import { shown, time, write } from './words.js';
 
 /** One page of named elections, in the order of their names. */
@@ -99,10 +99,11 @@ class Row {
   show(election, isStale) {
     const { holder, token, since = null, waiting = '–', mayRelease = true, mayTransfer = false, mayAbandon = false, notes = [] } = election;
     this.#election = election;
+    this.element.dataset.drains = String(Boolean(election.handOver || election.releasing?.length));
     write(this.#kind, election.onDemand ? 'lock' : '');
     notes.forEach((note, index) => write(this.#calls.children[index] ?? this.#calls.appendChild(element('div', '')), note));
     [...this.#calls.children].slice(notes.length).forEach((line) => line.remove());
-    writeBreakable(this.#name, holder === null ? withoutHolder(election) : shown(holder.name));
+    writeBreakable(this.#name, holder === null ? withoutHolder(election) : who(holder.name));
     write(this.#address, holder?.address ?? '');
     write(this.#token, token ?? '–');
     write(this.#since, since === null ? '–' : `${election.isOlder ? 'before ' : ''}${time(new Date(since))}`);
@@ -126,7 +127,7 @@ class Row {
 
 function withoutHolder({ state, onDemand, hasKeys, heldKeys, mayAbandon, runs }) {
   if (mayAbandon) {
-    return shown(runs[0].lastRun.replica);
+    return who(runs[0].lastRun.replica);
   }
   if (hasKeys) {
     return heldKeys ? countInWords(heldKeys) : 'one holder per key';

@@ -1,7 +1,7 @@
-// Lists the oldest held keys of a lock, and releases one of them.
+// Lists the held keys of a lock, and releases one of them.
 import { ask, post, sendAction } from './actions.js';
 import { element, find } from './elements.js';
-import { countInWords, lockReleaseInWords } from './name-words.js';
+import { listInWords, lockReleaseInWords, releasingInWords, who, whoFirst } from './name-words.js';
 import { duration, sentence, shown, time, write } from './words.js';
 
 /** The row of the names without a key that code holds. They may be personal data too. */
@@ -9,8 +9,8 @@ const TASKS = '(runExclusively)';
 
 /** Adds that row to an overview while its replica holds such a name. */
 export function withTasks(overview) {
-  const { elections, heldTasks: count = 0 } = overview;
-  const row = { name: TASKS, state: 'UNKNOWN', holder: null, onDemand: true, hasKeys: true, heldKeys: { count, complete: true } };
+  const { elections, heldTasks: count = 0, releasesTask, replica } = overview;
+  const row = { name: TASKS, state: 'UNKNOWN', holder: null, onDemand: true, hasKeys: true, heldKeys: { count, complete: true }, releasing: releasesTask ? [replica] : [] };
   return count === 0 ? overview : { ...overview, elections: [...elections, row] };
 }
 
@@ -57,31 +57,31 @@ export class HeldKeysDialog {
       write(this.#note, `The keys cannot be read. ${sentence(message ?? 'reload the page')}`);
       return;
     }
-    const notes = [
-      `${countInWords({ count, complete: gap === null })} at ${time(new Date())}`,
-      keys.length < count && `these are the oldest ${keys.length}`,
-      gap,
-      isTasks && 'each replica lists only its own',
-    ];
+    const notes = [...listInWords({ keys, count, gap }, time(new Date())), isTasks && 'each replica lists only its own'];
     write(this.#note, notes.filter(Boolean).map(sentence).join(' '));
     this.#list.replaceChildren(...keys.map((key) => this.#item(key)));
   }
 
   #item(held) {
-    const { key, holder, ageMs, ageExact, call, mayRelease } = held;
+    const { key, holder, ageMs, ageExact, call, mayRelease, releasing } = held;
     const age = ageExact ? `for ${duration(ageMs)}` : ageMs < 1000 ? 'since an unknown time' : `for at least ${duration(ageMs)}`;
-    const facts = [`Held by ${shown(holder.name)} ${age}`, call, `token\u00a0${holder.token}`, !mayRelease && 'only that replica can release it'];
+    const facts = [`Held by ${who(holder.name)} ${age}`, call, `token\u00a0${holder.token}`, !mayRelease && 'only that replica can release it'];
     const item = element('li', '');
     item.append(element('p', 'key', shown(key)), element('p', 'muted', facts.filter(Boolean).join(' · ')));
+    const state = item.appendChild(element('p', 'releasing'));
+    const showRelease = () => write(state, releasingInWords(holder.name, this.#drainMs));
+    if (releasing) {
+      showRelease();
+    }
     if (mayRelease) {
       const button = item.appendChild(element('button', 'quiet', 'Release'));
       button.ariaLabel = `Release ${shown(key)}`;
-      button.addEventListener('click', () => this.#release(held));
+      button.addEventListener('click', () => this.#release(held, showRelease));
     }
     return item;
   }
 
-  async #release({ name, key, holder }) {
+  async #release({ name, key, holder }, onSent) {
     if (this.#busy) {
       return;
     }
@@ -90,7 +90,8 @@ export class HeldKeysDialog {
       if (await ask({ title: `Release the key ${shown(key)}?`, text: lockReleaseInWords(holder, this.#drainMs), yes: 'Release' })) {
         this.#say('plain', 'Sending…');
         await post({ action: 'release-hold', name, token: holder.token });
-        this.#say('good', `${shown(holder.name)} was asked to release ${shown(key)}.`);
+        onSent();
+        this.#say('good', `${whoFirst(holder.name)} was asked to release ${shown(key)}.`);
       }
     } catch (failure) {
       this.#say('bad', sentence(/** @type {Error} */ (failure).message));

@@ -1,4 +1,5 @@
-import { duration, shown, time } from './words.js';
+import { who } from './name-words.js';
+import { duration, time } from './words.js';
 
 /** A frequent job gets one line in this time for its ordinary runs. */
 const QUIET_MS = 60_000;
@@ -39,7 +40,7 @@ export class JobChanges {
       return null;
     }
     this.#toldAt.set(id, started);
-    const replica = shown(lastRun.replica);
+    const replica = who(lastRun.replica);
     if (isRetry) {
       return `began a retry on ${replica}: attempt ${lastRun.attempt} of the run due at ${time(new Date(lastRun.due))}`;
     }

@@ -64,12 +64,13 @@ export class HistoryDialog {
   async #ask() {
     const view = this.#view;
     view.isAsking = true;
-    const { events, running, note } = await getJson(`overview?history=${encodeURIComponent(view.id)}`, TIMEOUT_MS)
+    const { events, running: run, note } = await getJson(`overview?history=${encodeURIComponent(view.id)}`, TIMEOUT_MS)
       .catch((error) => ({ note: `the history cannot be read now: ${error.status ? error.message : 'this page cannot reach the replica'}` }));
     view.isAsking = false;
     if (view !== this.#view) {
       return;
     }
+    const running = run && { ...run, silentMs: this.#jobs?.find(({ id }) => id === view.id)?.silentMs };
     write(this.#note, [note, events?.length === 0 && !running && 'no event is known'].filter(Boolean).map(sentence).join(' '));
     if (events && view.drawn !== JSON.stringify([running, events])) {
       view.drawn = JSON.stringify([running, events]);

@@ -1,5 +1,5 @@
 import { element, writeBreakable } from './elements.js';
-import { lastRunInWords, relative, stateOf } from './job-state.js';
+import { lastRunInWords, nextRunInWords, stateOf } from './job-state.js';
 import { ERROR_CLASSES, errorLines, errorOf, inLocalTime, scheduleInWords } from './job-words.js';
 import { RunChart } from './run-chart.js';
 import { shown, time, write } from './words.js';
@@ -40,7 +40,7 @@ export class JobRow {
 
   show(job, now, isStale) {
     this.#job = job;
-    const { id, label, schedule, lastRun, nextDue, nextRetry, problem, declared, location } = job;
+    const { id, label, schedule, lastRun, nextDue, nextRetry, problem, recordUnknown, overdue, declared, location } = job;
     const { tone, name, detail } = stateOf(job, now);
     fill(this.#name, label, schedule && scheduleInWords(schedule));
     this.#name.title = shown(id);
@@ -49,10 +49,11 @@ export class JobRow {
     this.#chart.show(job);
     fill(this.#last, lastRun && time(new Date(lastRun.started)), lastRun && lastRunInWords(job));
     const next = nextRetry ?? nextDue;
-    fill(this.#next, next && time(new Date(next)), next && !isStale ? `${nextRetry ? 'retry ' : ''}${relative(next, now)}` : '');
+    fill(this.#next, next && time(new Date(next)), next && !isStale ? nextRunInWords(job, now) : '');
     [
       ...errorLines(errorOf(job)),
-      problem ? `This job ${inLocalTime(problem)}.` : '',
+      // The headline tells an outage once for all jobs.
+      problem && (overdue || !recordUnknown) ? `This job ${inLocalTime(problem)}.` : '',
       declared === false ? `Not declared on this replica.${location ? ` Its record is ${location}.` : ''}` : '',
     ].forEach((text, index) => write(this.#lines[index], text));
     this.#showButtons(job, isStale);

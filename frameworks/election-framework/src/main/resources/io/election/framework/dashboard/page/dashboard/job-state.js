@@ -1,4 +1,5 @@
 // Puts the state of a job and the entries of its history into words, so that its row and its history agree.
+import { who } from './name-words.js';
 import { duration, shown, time } from './words.js';
 
 const KINDS = new Map([
@@ -33,13 +34,21 @@ export function stateOf(job, now) {
   return { tone, name, detail: [...further.map((each) => each.name.toLowerCase()), since(job, now)].filter(Boolean).join(', ') };
 }
 
-function states({ troubles, recorded, recordUnknown, running, runRequested, forgotten, paused, hasRecovered, finishedLater, result }) {
+/** A replica that lacks the job does not watch its renewals. */
+function runStateOf({ alive }, silentMs) {
+  if (alive === false) {
+    return { tone: 'bad', name: 'Run lost' };
+  }
+  return silentMs > 0 ? { tone: 'wait', name: 'Replica silent' } : { tone: alive === null ? 'plain' : 'good', name: 'Running' };
+}
+
+function states({ troubles, recorded, recordUnknown, running, silentMs, runRequested, forgotten, paused, hasRecovered, finishedLater, result }) {
   const [tone, name] = LATER.get(finishedLater) ?? [];
   const all = [
     ...troubles,
     name && { tone, name },
     forgotten && { tone: 'plain', name: paused ? 'Forgotten, paused' : 'Forgotten' },
-    running && (running.alive === false ? { tone: 'bad', name: 'Run lost' } : { tone: 'good', name: 'Running' }),
+    running && runStateOf(running, silentMs),
     runRequested && { tone: 'wait', name: 'Run requested' },
     recordUnknown && { tone: 'plain', name: 'Record unknown' },
   ].filter(Boolean);
@@ -49,7 +58,13 @@ function states({ troubles, recorded, recordUnknown, running, runRequested, forg
   return [result ? { tone: 'good', name: hasRecovered ? 'Recovered' : 'Succeeded' } : { tone: 'plain', name: recorded ? 'No run yet' : 'No record' }];
 }
 
-function since({ recorded, failed, missed, hasRecovered, finishedLater, running, lastRun, lastSuccess, lastFailure, lastMiss }, now) {
+function since({ recorded, failed, missed, hasRecovered, finishedLater, running, silentMs, runRequested, declared, lastRun, lastSuccess, lastFailure, lastMiss }, now) {
+  if (silentMs > 0) {
+    return `${who(lastRun.replica)} has not renewed its run for ${duration(silentMs)}`;
+  }
+  if (runRequested && declared === false) {
+    return 'waits for a leader that has the job';
+  }
   if (failed && recorded) {
     return lastSuccess ? `last success ${relative(lastSuccess, now)}` : 'no success yet';
   }
@@ -58,11 +73,18 @@ function since({ recorded, failed, missed, hasRecovered, finishedLater, running,
     || (hasRecovered && !finishedLater && `failed ${relative(lastFailure, now)}`);
 }
 
+/** "in 5 min", "retry in 10 s". A time that has passed is no next run, but a run that is owed. */
+export function nextRunInWords({ nextRetry, nextDue, running }, now) {
+  const next = nextRetry ?? nextDue;
+  const owed = running ? 'due during this run' : `due, ${relative(next, now).replace(/ago$/, 'late')}`;
+  return `${nextRetry ? 'retry ' : ''}${Date.parse(next) > now ? relative(next, now) : owed}`;
+}
+
 /** "31 s on web-1", "retry, abandoned on web-1". */
 export function lastRunInWords({ lastRun, running, result }) {
   const abandoned = result?.error?.startsWith(TIMED_OUT) ? 'timed out' : 'abandoned';
   const took = result && !running ? `${result.outcome === 'ABANDONED' ? abandoned : duration(result.durationMs)} ` : '';
-  return `${lastRun.attempt > 1 ? `retry${took ? ',' : ''} ` : ''}${took}on ${shown(lastRun.replica)}`;
+  return `${lastRun.attempt > 1 ? `retry${took ? ',' : ''} ` : ''}${took}on ${who(lastRun.replica)}`;
 }
 
 /** Returns the tone, the title and the facts of an event. */
@@ -74,8 +96,8 @@ export function entryOf(event) {
 
 /** The same for the run that has no event yet. */
 export function presentEntryOf(run) {
-  const [tone, name] = run.alive === false ? ['bad', 'Run lost, begun at'] : ['good', 'Running since'];
-  return { tone, title: `${name} ${time(new Date(run.started))}`, facts: facts(run) };
+  const { tone, name } = runStateOf(run, run.silentMs);
+  return { tone, title: `${name === 'Running' ? 'Running since' : `${name}, begun at`} ${time(new Date(run.started))}`, facts: facts(run) };
 }
 
 function facts({ kind, due, firstDue, count, replica, attempt, durationMs }) {
@@ -83,6 +105,6 @@ function facts({ kind, due, firstDue, count, replica, attempt, durationMs }) {
     attempt > 1 && `retry, attempt ${attempt}`,
     due && `due ${[...new Set([firstDue ?? due, due])].map((each) => time(new Date(each))).join(' to ')}`,
     Number.isFinite(durationMs) && `took ${duration(durationMs)}${count > 1 ? ' on average' : ''}`,
-    replica && `${kind === 'MISSED' ? 'noticed by' : 'on'} ${shown(replica)}`,
+    replica && `${kind === 'MISSED' ? 'noticed by' : 'on'} ${who(replica)}`,
   ].filter(Boolean).join(' · ');
 }

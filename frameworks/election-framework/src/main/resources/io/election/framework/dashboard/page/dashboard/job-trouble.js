@@ -33,6 +33,12 @@ export function ranked(jobs, now) {
 
 export const countOf = (jobs, trouble) => jobs.filter(({ troubles }) => troubles.includes(trouble)).length;
 
+/** Returns a tone and a text such as "1 run is on a silent replica", or null. */
+export function silenceOf(jobs) {
+  const count = jobs.filter(({ silentMs }) => silentMs > 0).length;
+  return count === 0 ? null : ['wait', `${count} ${verb(count, 'run is on a silent replica', 'runs are on silent replicas')}`];
+}
+
 /** Returns a tone and a text such as "2 jobs failed, 1 is paused", or null if no job is in trouble. */
 export function troubleOf(jobs) {
   const found = TROUBLES.map((trouble) => ({ ...trouble, count: countOf(jobs, trouble) })).filter(({ count }) => count > 0);

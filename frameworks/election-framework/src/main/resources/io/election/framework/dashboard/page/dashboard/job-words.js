@@ -44,6 +44,17 @@ export function scheduleInWords(schedule) {
   return kind === 'rate' ? `every ${span.replace(/^1 (?=\w+$)/, '')}` : `${span} after each run`;
 }
 
+/** Says what a request for a run does. No replica knows the jobs of the others. */
+export function runInWords(jobs) {
+  const promise = `The leader runs ${verb(jobs.length, 'the job once', 'each job once')}, within a few seconds or after its current run.`;
+  const lacking = jobs.filter(({ declared }) => declared === false).length;
+  if (lacking === 0) {
+    return promise;
+  }
+  const which = lacking === jobs.length ? verb(lacking, 'the job', 'these jobs') : `${lacking} of these jobs`;
+  return `${lacking < jobs.length ? `${promise} ` : ''}This replica lacks ${which}. A request waits for a leader that has its job, so a job that no replica has never runs.`;
+}
+
 /** Returns the error that a job's row shows, or an empty text. */
 export const errorOf = ({ failed, failureDetail, result }) => (failed && (failureDetail ?? result?.error)) || '';
 

@@ -1,6 +1,7 @@
 import { find } from './elements.js';
 import { BulkButtons } from './job-bulk.js';
 import { JobFilter } from './job-filter.js';
+import { rowsOf } from './job-order.js';
 import { JobRow } from './job-row.js';
 import { write } from './words.js';
 
@@ -54,7 +55,7 @@ export class JobsTable {
   }
 
   #firstRows() {
-    return !this.#filter.isSet && matchMedia('(max-width: 640px)').matches ? FIRST_ON_PHONE : ROWS_AT_ONCE;
+    return !this.#filter.isSet && matchMedia('(max-width: 40em)').matches ? FIRST_ON_PHONE : ROWS_AT_ONCE;
   }
 
   #showFirst(limit) {
@@ -66,13 +67,12 @@ export class JobsTable {
     const { jobs, now, isStale } = this.#latest;
     const found = this.#filter.apply(jobs);
     this.#bulk.show(this.#filter.isSet ? found : [], isStale);
-    const byId = new Map(jobs.map((job) => [job.id, job]));
-    const ids = keepsOrder ? [...this.#rows.keys()].filter((id) => byId.has(id)) : found.slice(0, this.#limit).map(({ id }) => id);
-    this.#arrange(ids);
-    this.#rows.forEach((row, id) => row.show(byId.get(id), now, isStale));
-    this.#more.hidden = found.length <= this.#limit;
-    const part = this.#more.hidden ? '' : `${ids.length} of ${found.length} jobs`;
-    write(find('#jobs [data-part=count]'), ids.length === 0 && jobs.length > 0 ? 'No job matches the filter.' : part);
+    const { rows, leftOut } = rowsOf(keepsOrder ? [...this.#rows.keys()] : [], jobs, found, this.#limit);
+    this.#arrange(rows.map(({ id }) => id));
+    rows.forEach((job) => this.#rows.get(job.id)?.show(job, now, isStale));
+    this.#more.hidden = leftOut === 0;
+    const part = leftOut === 0 ? '' : `${found.length - leftOut} of ${found.length} jobs`;
+    write(find('#jobs [data-part=count]'), rows.length === 0 && jobs.length > 0 ? 'No job matches the filter.' : part);
   }
 
   #arrange(ids) {

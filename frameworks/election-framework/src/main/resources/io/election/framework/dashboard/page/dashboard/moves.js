@@ -1,3 +1,4 @@
+import { who } from './name-words.js';
 import { shown, verb } from './words.js';
 
 /** More moves between the same two holders are only counted. */
@@ -31,7 +32,7 @@ export class Moves {
     groups.forEach(({ name, owners }) => owners.forEach((owner, partition) => compare(name, String(partition), owner)));
     return [...moves.values()].map(({ group, from, to, names }) => ({
       tone: 'plain',
-      text: `${subject(group, names)} moved from ${shown(from)} to ${shown(to)}.`,
+      text: `${subject(group, names)} moved from ${who(from)} to ${who(to)}.`,
     }));
   }
 }

@@ -1,4 +1,5 @@
 import { element, find } from './elements.js';
+import { who } from './name-words.js';
 import { shown, verb, write } from './words.js';
 
 /**
@@ -51,7 +52,7 @@ function drawGroup({ name, workers, slots, owners }) {
   const cells = owners.map((owner, partition) => {
     const number = owners.length > MOST_NUMBERED ? '' : String(partition);
     const cell = owner === null ? element('span', 'cell unowned', number) : swatch(slotOf.get(owner), number);
-    cell.title = `${partition}: ${owner === null ? 'no owner' : shown(owner)}`;
+    cell.title = `${partition}: ${owner === null ? 'no owner' : who(owner)}`;
     return cell;
   });
   grid.append(...cells);
@@ -61,7 +62,7 @@ function drawGroup({ name, workers, slots, owners }) {
     const partitions = [...owners.keys()].filter((partition) => owners[partition] === worker);
     const entry = element('li', '');
     const share = `${partitions.length}${slotOf.has(worker) ? '' : ', leaving'}`;
-    entry.append(swatch(slotOf.get(worker), ''), element('span', '', shown(worker)), element('span', 'muted', share));
+    entry.append(swatch(slotOf.get(worker), ''), element('span', '', who(worker)), element('span', 'muted', share));
     entry.title = `Partitions: ${partitions.join(', ') || 'none'}`;
     const mark = (/** @type {boolean} */ isMarked) => partitions.forEach((each) => cells[each].classList.toggle('marked', isMarked));
     entry.addEventListener('pointerenter', () => mark(true));

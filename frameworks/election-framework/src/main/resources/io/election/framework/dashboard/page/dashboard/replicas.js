@@ -3,6 +3,12 @@ const REMEMBERED_MS = 30_000;
 /** A name that only another replica has entered stays listed for this long. */
 const LISTED_MS = 10_000;
 
+/** A holder knows best whether it releases, as long as that hold or any key of the lock lasts. */
+function releasingOf({ releasing = [], token, heldKeys }, views, replica) {
+  const ofHolders = views.filter((view) => view.replica !== replica && view.releasing?.includes(view.replica));
+  return [...releasing, ...ofHolders.filter((view) => (token ? view.token === token : heldKeys?.count > 0)).map((view) => view.replica)];
+}
+
 /** Joins the answers of the replicas behind a balancer, so that the table does not change with the one that answers. */
 export class Replicas {
   /** @type {Map<string, { at: number, names: Map<string, any> }>} the latest to answer comes last */
@@ -40,6 +46,7 @@ export class Replicas {
         mayRelease: !mayAbandon && ofHold.some(({ mayRelease }) => mayRelease !== false),
         mayTransfer: !election.onDemand && to !== undefined && ofHold.some(({ mayTransfer }) => mayTransfer),
         heldKeys: views.find(({ heldKeys }) => heldKeys)?.heldKeys ?? null,
+        releasing: [...new Set(releasingOf(election, views, replica))],
         handOver: ofHold.find((view) => view.handOver && (view.replica === replica || view.replica === election.holder.name))?.handOver ?? null,
         figures: views.flatMap((view) => (view.calls ? [{ ...view.calls, replica: view.replica }] : []))
           .sort((one, other) => one.replica.localeCompare(other.replica, 'en', { numeric: true })),
