@@ -10,7 +10,10 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -107,6 +110,33 @@ final class JobsPage implements AutoCloseable {
     type(Keys.ENTER);
   }
 
+  /** Clicks twice, and lets the page change in between, as a person's double click may. */
+  void doubleClick(String label, Runnable between) {
+    Map<?, ?> place =
+        (Map<?, ?>)
+            Objects.requireNonNull(
+                browser.executeScript(
+                    """
+                    const button = document.querySelector(`[aria-label="${arguments[0]}"]`);
+                    button.scrollIntoView({ block: 'center' });
+                    const { x, y } = button.getBoundingClientRect();
+                    return { x: x + 9, y: y + 9 };
+                    """,
+                    label));
+    click(place, 1);
+    between.run();
+    click(place, 2);
+  }
+
+  private void click(Map<?, ?> place, int count) {
+    for (String type : List.of("mousePressed", "mouseReleased")) {
+      Map<String, Object> event =
+          new HashMap<>(Map.of("type", type, "button", "left", "clickCount", count));
+      place.forEach((axis, value) -> event.put(String.valueOf(axis), value));
+      browser.executeCdpCommand("Input.dispatchMouseEvent", event);
+    }
+  }
+
   void confirm() {
     await("#confirm[open]", "Cancel");
     type(Keys.TAB, Keys.ENTER);
@@ -142,6 +172,49 @@ final class JobsPage implements AutoCloseable {
     assertThat(browser.findElements(By.cssSelector(":is(#jobs, #history, dialog) :is(img, b, i)")))
         .isEmpty();
     assertThat(text("body")).doesNotContainPattern("[\\x{202E}\\x1B]");
+  }
+
+  /**
+   * Checks that nothing is wider than a small phone or a desktop, in light, in dark and with large
+   * text, and that a finger can hit each button. It leaves a picture of each.
+   */
+  void assertFits(String picture) throws IOException {
+    for (int width : new int[] {320, 1280}) {
+      for (String look : List.of("light", "dark", "large")) {
+        size(width, text("dialog[open]").isEmpty() ? 2400 : 800);
+        setLook(look);
+        Files.write(
+            ShopReplicas.OUTPUT.resolve(picture + "-" + width + "-" + look + ".png"),
+            browser.getScreenshotAs(OutputType.BYTES));
+        assertThat(
+                browser.executeScript(
+                    """
+                    const width = arguments[0];
+                    return [...document.querySelectorAll('body *')].filter((each) => {
+                      const box = each.getBoundingClientRect();
+                      const isSmall = width < 640 && each.matches('button, a, input') && Math.min(box.width, box.height) < 43.5;
+                      return box.width > 0 && (box.right > width + 1 || isSmall);
+                    }).map((each) => each.outerHTML.slice(0, 80)).join('\\n');
+                    """,
+                    width))
+            .as("too wide or too small in %s at %d pixels, %s", picture, width, look)
+            .isEqualTo("");
+      }
+    }
+    setLook("light");
+    size(1280, 800);
+  }
+
+  private void setLook(String look) {
+    String scheme = look.equals("dark") ? "dark" : "light";
+    browser.executeCdpCommand(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    int pixels = look.equals("large") ? 32 : 16;
+    browser.executeCdpCommand("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", pixels)));
+    String size = "return getComputedStyle(document.documentElement).fontSize";
+    Awaiting.await(
+        "the text has its size", () -> (pixels + "px").equals(browser.executeScript(size)));
   }
 
   /** Reloads the page, and returns the time until the frame with its headline has been drawn. */

@@ -3,21 +3,22 @@ package io.election.engines;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
-import io.election.fixtures.servers.PostgreSql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Replicas of the application in {@code src/test/page}, with a login, and their database. */
+/** Replicas of the application in {@code src/test/page}, with a login, and their server. */
 final class ShopReplicas implements AutoCloseable {
 
   static final Path OUTPUT = Path.of("target/page").toAbsolutePath();
@@ -56,7 +57,7 @@ final class ShopReplicas implements AutoCloseable {
   private static final int JOBS_OF_BATCH = 100;
   private static final String LEAP_DAY = "0 0 0 29 2 ?";
   private static final String OFTEN = "0/2 * * * * ?";
-  private static final Set<Stack> BUILT = EnumSet.noneOf(Stack.class);
+  private static final Set<Path> BUILT = new HashSet<>();
 
   /** The Boot applications have Spring Security's defaults. */
   enum Stack {
@@ -68,21 +69,51 @@ final class ShopReplicas implements AutoCloseable {
 
   private final Stack stack;
   private final Path project;
-  private final PostgreSql database;
+  private final ShopServer server;
   private final List<LoggedProcess> running = new ArrayList<>();
   private int heapMegabytes = 300;
 
+  /** Starts a server when the application is built. */
+  interface Start<E extends Exception> {
+    ShopServer server() throws E;
+  }
+
   ShopReplicas(Stack stack) throws IOException {
+    this(stack, stack.name(), List.of(), ShopServer::postgreSql);
+  }
+
+  /** Makes a Boot application that has all engines. */
+  static ShopReplicas on(Start<Exception> start) throws Exception {
+    List<String> engines =
+        List.of(
+            "io.election:engine-etcd:${election.version}",
+            "io.election:engine-kubernetes:${election.version}",
+            "org.mariadb.jdbc:mariadb-java-client");
+    return new ShopReplicas(Stack.WEBMVC, "ENGINES", engines, start);
+  }
+
+  private <E extends Exception> ShopReplicas(
+      Stack stack, String name, List<String> further, Start<E> start) throws IOException, E {
     this.stack = stack;
-    this.project = OUTPUT.resolve(stack.name());
-    if (!BUILT.contains(stack)) {
-      build();
-      BUILT.add(stack);
+    this.project = OUTPUT.resolve(name);
+    if (!BUILT.contains(project)) {
+      build(further);
+      BUILT.add(project);
     }
     for (Path sign : List.of(outage(), hang(), call())) {
       Files.deleteIfExists(sign);
     }
-    this.database = PostgreSql.start(PostgreSql.programs().orElseThrow());
+    this.server = start.server();
+  }
+
+  ShopServer server() {
+    return server;
+  }
+
+  /** A replica's code takes these keys of the lock {@code order}, and holds them as it hangs. */
+  void holdKeys(String replica, List<String> keys) throws IOException {
+    Path written = Files.write(project.resolve("keys"), keys);
+    Files.move(written, project.resolve("keys-" + replica), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** The job {@code upload} and every tenth tenant fail while this file exists. */
@@ -113,7 +144,6 @@ final class ShopReplicas implements AutoCloseable {
             List.of(
                 "-Xmx" + heapMegabytes + "m",
                 "-Doutage=" + outage(),
-                "-Delection.engine=jdbc",
                 "-Delection.client.name=" + name,
                 "-Dcron.legacy=" + LEAP_DAY,
                 "-Dcron.often=" + OFTEN,
@@ -122,9 +152,8 @@ final class ShopReplicas implements AutoCloseable {
                 "-Dcron.slow=" + off(),
                 "-Dcron.calls=" + off(),
                 "-Dserver.port=" + port,
-                "-Dquarkus.http.port=" + port,
-                "-Dspring.datasource.url=" + database.url("postgres"),
-                "-Dquarkus.datasource.jdbc.url=" + database.url("postgres")));
+                "-Dquarkus.http.port=" + port));
+    server.keys().forEach(key -> arguments.add("-D" + key));
     for (int batch = 0; batch < BATCHES; batch++) {
       arguments.add(
           "-Dcron.batch" + batch + "=" + (batch * JOBS_OF_BATCH < idleJobs ? LEAP_DAY : off()));
@@ -158,15 +187,19 @@ final class ShopReplicas implements AutoCloseable {
   }
 
   /** Starts a replica that has the slow jobs, and no job that runs by itself. */
-  String startWithSlowWork(String name) throws IOException {
-    return start(
-        name,
-        0,
-        "cron.often=" + off(),
-        "cron.sync=" + off(),
-        "cron.slow=" + LEAP_DAY,
-        "cron.calls=" + OFTEN,
-        "spring.task.scheduling.pool.size=4");
+  String startWithSlowWork(String name, String... further) throws IOException {
+    Stream<String> keys =
+        Stream.of(
+            "cron.often=" + off(),
+            "cron.sync=" + off(),
+            "cron.slow=" + LEAP_DAY,
+            "cron.calls=" + OFTEN,
+            "spring.task.scheduling.pool.size=4");
+    return start(name, 0, Stream.concat(keys, Stream.of(further)).toArray(String[]::new));
+  }
+
+  void killOldest() {
+    running.removeFirst().kill();
   }
 
   void signalNewest(String signal) {
@@ -182,7 +215,7 @@ final class ShopReplicas implements AutoCloseable {
   }
 
   void sql(String statement) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(database.url("postgres"));
+    try (Connection connection = DriverManager.getConnection(server.url());
         Statement sent = connection.createStatement()) {
       sent.execute(statement);
     }
@@ -197,7 +230,7 @@ final class ShopReplicas implements AutoCloseable {
     running.clear();
   }
 
-  private void build() throws IOException {
+  private void build(List<String> further) throws IOException {
     LocalHost.delete(Files.createDirectories(project));
     Files.createDirectories(project);
     if (stack == Stack.QUARKUS) {
@@ -205,6 +238,8 @@ final class ShopReplicas implements AutoCloseable {
     } else {
       writeBoot();
     }
+    String pom = Files.readString(project.resolve("pom.xml"));
+    OutsideBuild.writePom(project, pom, further.toArray(String[]::new));
     OutsideBuild build = new OutsideBuild(project, OutsideBuild.ROOT);
     build.run(project, "-Delection.version=" + build.version(), "package");
   }
@@ -303,6 +338,6 @@ final class ShopReplicas implements AutoCloseable {
   @Override
   public void close() {
     running.forEach(LoggedProcess::close);
-    database.close();
+    server.close().run();
   }
 }
