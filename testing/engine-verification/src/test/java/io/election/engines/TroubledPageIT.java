@@ -77,6 +77,8 @@ class TroubledPageIT {
       assertThat(shop.log("web-1")).contains("the work was interrupted");
 
       shop.server().fail().run();
+      // The replica may still give an overview from just before the outage.
+      page.await("#caption", "The leaders cannot be read");
       long longest = 0;
       for (Instant end = Instant.now().plusSeconds(20); Instant.now().isBefore(end); ) {
         long began = System.nanoTime();
