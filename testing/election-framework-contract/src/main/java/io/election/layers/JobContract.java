@@ -190,7 +190,7 @@ public abstract class JobContract {
 
     await(
         () ->
-            record(JobWork.LIMITED).claim().attempt() == 2
+            Objects.requireNonNull(record(JobWork.LIMITED).claim()).attempt() == 2
                 && record(JobWork.LIMITED).run() == null);
   }
 
