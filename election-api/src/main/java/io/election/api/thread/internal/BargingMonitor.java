@@ -27,6 +27,9 @@ public final class BargingMonitor implements AutoCloseable {
   /** A pause of the process counts only so much against that limit. */
   private static final long LONGEST_TRY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /** Even if they are compiled, so many calls take about a kilobyte of the stack. */
+  private static final int SPARE_FRAMES = 64;
+
   private static final ThreadLocal<Owned> OWNED = ThreadLocal.withInitial(Owned::new);
   private static final ScopedValue<Boolean> URGENT = ScopedValue.newInstance();
   private static final VarHandle OWNER;
@@ -71,6 +74,7 @@ public final class BargingMonitor implements AutoCloseable {
 
   /** Waits for the monitor, and ignores interrupts. The caller must close the result. */
   public BargingMonitor enter() {
+    requireStack(SPARE_FRAMES);
     Thread thread = Thread.currentThread();
     if (!thread.equals(owner)) {
       Owned ofThread = thread.isVirtual() ? OWNED.get() : null;
@@ -86,6 +90,16 @@ public final class BargingMonitor implements AutoCloseable {
     }
     depth++;
     return this;
+  }
+
+  /**
+   * Lets a stack overflow before the monitor is taken. Unlike the end of {@code synchronized},
+   * {@link #close} is a call, and an overflow there would keep the monitor for good.
+   */
+  private static void requireStack(int frames) {
+    if (frames > 0) {
+      requireStack(frames - 1);
+    }
   }
 
   private boolean tryEnter() {
