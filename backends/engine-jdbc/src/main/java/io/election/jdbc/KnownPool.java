@@ -8,6 +8,7 @@ import static io.election.jdbc.Reflection.method;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -105,14 +106,24 @@ record KnownPool(
     if (!field(pool, "poolState").equals(0)) {
       return null;
     }
-    Method login = method(pool, "newConnection", 1);
+    Method login = hikariLogin(pool);
+    Object[] arguments = Collections.nCopies(login.getParameterCount(), false).toArray();
     return new KnownPool(
-        () -> HeldConnection.of((Connection) login.invoke(pool, false)),
+        () -> HeldConnection.of((Connection) login.invoke(pool, arguments)),
         () -> call(pool, "softEvictConnections"),
         () -> call(source, "getMaximumPoolSize"),
         get(source, "getSchema"),
         get(source, "getConnectionInitSql"),
         true);
+  }
+
+  /** Before HikariCP 6.2, it has no parameter. */
+  private static Method hikariLogin(Object pool) throws NoSuchMethodException {
+    try {
+      return method(pool, "newConnection", 1);
+    } catch (NoSuchMethodException _) {
+      return method(pool, "newConnection", 0);
+    }
   }
 
   private static @Nullable KnownPool agroal(Object source) throws ReflectiveOperationException {

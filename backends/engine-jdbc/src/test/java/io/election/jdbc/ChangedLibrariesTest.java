@@ -3,10 +3,13 @@ package io.election.jdbc;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;
 import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
@@ -33,6 +36,17 @@ class ChangedLibrariesTest extends DatabaseTestBase {
         .singleElement()
         .asString()
         .contains("HikariDataSource", "newConnection", "no spare connection");
+  }
+
+  @Test
+  void olderHikariOpensASpareConnection() throws Exception {
+    HikariDataSource source = closedLater(new OlderHikari());
+
+    HeldConnection spare = KnownPool.behind(source).orElseThrow().open();
+
+    assertThat(spare.physical().isValid(0)).isTrue();
+    spare.close();
+    assertThat(warnings()).isEmpty();
   }
 
   @Test
@@ -66,6 +80,19 @@ class ChangedLibrariesTest extends DatabaseTestBase {
 
   private static Object create(String prefix, String member, String type) throws Exception {
     return new Renaming(prefix, member).loadClass(type).getConstructor().newInstance();
+  }
+
+  /** Has the internals of HikariCP before 6.2. */
+  private final class OlderHikari extends HikariDataSource {
+    @SuppressWarnings("unused") // Reflection reads it.
+    private final Object pool =
+        new Object() {
+          private final int poolState = 0;
+
+          private Connection newConnection() throws SQLException {
+            return DriverManager.getConnection(url);
+          }
+        };
   }
 
   /** Loads some classes anew, with a name in their class files spelled in capitals. */
