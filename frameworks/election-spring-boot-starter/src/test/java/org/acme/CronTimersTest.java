@@ -193,6 +193,12 @@ class CronTimersTest {
     }
 
     @Scheduled(cron = HOURLY)
+    void afterPreparing() {
+      body.run();
+      once();
+    }
+
+    @Scheduled(cron = HOURLY)
     void slow() {
       mail.send("invoice", body);
     }
@@ -363,6 +369,24 @@ class CronTimersTest {
         .singleElement()
         .asString()
         .contains("that is right if each replica has its own work");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void firingThatTheNextOneOvertakesRunsOnce(boolean runsElsewhere) {
+    Timers.body =
+        () -> {
+          Timers.body = () -> {};
+          if (runsElsewhere) {
+            fire("afterPreparing", late);
+          }
+          due = due.plusSeconds(3600);
+          fire("afterPreparing", early, late);
+        };
+
+    fire("afterPreparing", early);
+
+    assertThat(SENT).hasSize(2);
   }
 
   @Test

@@ -81,16 +81,19 @@ public final class SingleFiring implements JobTimer {
   /**
    * J27: claims a firing without running anything, and returns false if another replica has it.
    *
+   * @param won hears the due time of the claim before its own, or the epoch if there is none
    * @param noStore hears why the store does not exist; the result is then true
    * @throws NotLeaderException if no claim of that firing or a later one is known to be stored
    */
-  public static boolean claim(JobDriver driver, String id, Instant due, Consumer<String> noStore) {
+  public static boolean claim(
+      JobDriver driver, String id, Instant due, Consumer<Instant> won, Consumer<String> noStore) {
     // Such a claim is no run, so no listener hears of it.
     ScheduledJob job = open(driver, id, event -> {}, "", null);
     try (job) {
       GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);
       if (call != null) {
         call.end();
+        won.accept(call.previousDue().orElse(Instant.EPOCH));
         return true;
       }
       Optional<String> refusal = job.ask(JobMachine::refusal);

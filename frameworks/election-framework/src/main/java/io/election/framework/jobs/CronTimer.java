@@ -8,8 +8,11 @@ import io.election.tasks.internal.JobRecords;
 import io.election.tasks.internal.SingleFiring;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -27,6 +30,9 @@ public final class CronTimer {
 
   // Guarded by this.
   private @Nullable Firing latest;
+
+  /** Nothing shows when a firing ends that has gone to an executor, so the references are weak. */
+  private final Set<Firing> open = Collections.newSetFromMap(new WeakHashMap<>());
 
   /**
    * Asks for neither argument until a firing calls such a method.
@@ -46,7 +52,21 @@ public final class CronTimer {
   public synchronized CallScope enter(Instant due) {
     Firing firing = latest != null && latest.due.equals(due) ? latest : new Firing(due);
     latest = firing;
+    open.add(firing);
     return CallScope.enter(firing);
+  }
+
+  /**
+   * Gives this replica the firings that its claim has passed over. Runs may overlap, and no replica
+   * can claim a firing after a later one.
+   */
+  private synchronized void winBetween(Instant previous, Claim won) {
+    for (Firing firing : open) {
+      // A record has the precision of milliseconds.
+      if (firing.due.minusMillis(1).isAfter(previous) && firing.due.isBefore(won.due)) {
+        firing.claim(won.store, won.id, won.callee).isWon = true;
+      }
+    }
   }
 
   /**
@@ -87,7 +107,11 @@ public final class CronTimer {
       // The dashboard leaves such an id out, since its record says nothing about the method's run.
       return name.get()
           .map(timer -> "timer " + store.defaultElection() + "/" + timer + " calls " + callee)
-          .map(id -> claims.computeIfAbsent(callee, _ -> new Claim(store, id, due)));
+          .map(id -> claim(store, id, callee));
+    }
+
+    private Claim claim(JobRecords store, String id, String callee) {
+      return claims.computeIfAbsent(callee, _ -> new Claim(store, id, callee, due));
     }
   }
 
@@ -95,13 +119,15 @@ public final class CronTimer {
   public final class Claim {
     private final JobRecords store;
     private final String id;
+    private final String callee;
     private final Instant due;
     private volatile @Nullable Boolean isWon;
     private volatile boolean hasWaitedInVain;
 
-    private Claim(JobRecords store, String id, Instant due) {
+    private Claim(JobRecords store, String id, String callee, Instant due) {
       this.store = store;
       this.id = id;
+      this.callee = callee;
       this.due = due;
     }
 
@@ -144,7 +170,13 @@ public final class CronTimer {
     public synchronized boolean win() {
       hasWaitedInVain = false;
       if (isWon == null) {
-        isWon = SingleFiring.claim(store.driver().orElseThrow(), id, due, this::warnOfNoStore);
+        isWon =
+            SingleFiring.claim(
+                store.driver().orElseThrow(),
+                id,
+                due,
+                previous -> winBetween(previous, this),
+                this::warnOfNoStore);
       }
       return !isLost();
     }
