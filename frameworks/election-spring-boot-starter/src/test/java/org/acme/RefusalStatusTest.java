@@ -11,6 +11,7 @@ import io.election.api.LockBusyException;
 import io.election.api.NotLeaderException;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
+import jakarta.servlet.http.HttpServlet;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,11 +35,16 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -129,9 +135,16 @@ class RefusalStatusTest {
     void book(String sale) {}
   }
 
+  @Lazy
+  static class Cache {
+    Cache(Jobs jobs) {
+      jobs.export();
+    }
+  }
+
   @EnableAsync
   @RestController
-  @Import(Jobs.class)
+  @Import({Jobs.class, Cache.class})
   static class Caller {
     @Autowired Jobs jobs;
     @Autowired ApplicationContext application;
@@ -143,6 +156,35 @@ class RefusalStatusTest {
       jobs.export();
       jobs.exportLater().block();
       jobs.archive();
+    }
+
+    @Bean
+    static ServletRegistrationBean<HttpServlet> starting(Jobs jobs) {
+      var servlet =
+          new ServletRegistrationBean<HttpServlet>(
+              new HttpServlet() {
+                @Override
+                public void init() {
+                  jobs.export();
+                }
+              },
+              "/starting");
+      servlet.setLoadOnStartup(1);
+      return servlet;
+    }
+
+    /** It also hears of a child context, such as one that a load balancer makes at first use. */
+    @EventListener(ContextRefreshedEvent.class)
+    void afterRefresh() {
+      jobs.export();
+    }
+
+    @GetMapping("/first-use")
+    void firstUse() {
+      application.getBean(Cache.class);
+      try (var child = new GenericApplicationContext(application)) {
+        child.refresh();
+      }
     }
 
     @GetMapping("/job")
@@ -283,6 +325,7 @@ class RefusalStatusTest {
       assertThat(get(path).statusCode()).as(path).isEqualTo(refusal);
     }
     assertThat(get("/optional").statusCode()).isEqualTo(200);
+    assertThat(get("/first-use").statusCode()).isEqualTo(200);
 
     context.getBean(FakeElection.class).grant();
     for (String path : paths) {

@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class LeaderGuard extends GuardedMethod {
   private final AtomicBoolean hasSkippedBesideRun;
   private final boolean isUnstated;
   private final BooleanSupplier isInRequest;
-  private final BooleanSupplier isInDelivery;
+  private final Predicate<CallStack> isInDelivery;
   private final JobTurns turns;
   private final Supplier<Optional<ScheduledJob>> job;
 
@@ -51,7 +52,7 @@ public final class LeaderGuard extends GuardedMethod {
     this.hasSkippedBesideRun = new AtomicBoolean();
     this.isUnstated = declared.onFollower() == OnFollower.UNSTATED;
     this.isInRequest = () -> false;
-    this.isInDelivery = () -> deliveries.needs(declared.method());
+    this.isInDelivery = stack -> deliveries.needs(declared.method(), stack);
     this.turns = turns;
     this.job = Optional::empty;
   }
@@ -102,10 +103,13 @@ public final class LeaderGuard extends GuardedMethod {
   }
 
   private Optional<String> remedyOfDispatch() {
-    if (isInRequest.getAsBoolean() || HttpRequests.isOnThisThread()) {
+    CallStack stack = CallStack.ofThisThread();
+    if (stack.isInStartUp()) {
+      return Optional.empty();
+    } else if (isInRequest.getAsBoolean() || stack.isInRequest()) {
       return Optional.of("send the request to the leader");
     }
-    return isInDelivery.getAsBoolean()
+    return isInDelivery.test(stack)
         ? Optional.of(
             "a skip would lose the message, so let only the leader consume, or make the method @Exclusive")
         : Optional.empty();
@@ -164,7 +168,7 @@ public final class LeaderGuard extends GuardedMethod {
 
   private GuardedCall begin() {
     GuardedCall call = GuardedCalls.begin(election, description);
-    if (!call.leads() && isSkipped && CallDenial.skips(call) && remedyOfDrop().isEmpty()) {
+    if (!call.leads() && isSkipped && CallDenial.skips(call)) {
       logSkip();
     }
     return call;
@@ -173,7 +177,9 @@ public final class LeaderGuard extends GuardedMethod {
   private void logSkip() {
     Optional<String> run =
         Optional.ofNullable(LeaderCalls.of(election)).flatMap(LeaderCalls::workingRun);
-    if (run.isPresent()) {
+    if ((run.isPresent() ? hasSkippedBesideRun : hasSkipped).get() || remedyOfDrop().isPresent()) {
+      return;
+    } else if (run.isPresent()) {
       hasSkipped.set(true);
       if (hasSkippedBesideRun.getAndSet(true)) {
         return;

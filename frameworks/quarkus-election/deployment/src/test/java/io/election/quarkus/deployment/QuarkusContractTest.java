@@ -23,7 +23,9 @@ import io.restassured.RestAssured;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.Router;
 import io.vertx.mutiny.core.eventbus.EventBus;
+import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Alternative;
@@ -54,6 +56,7 @@ class QuarkusContractTest extends IntervalJobContract {
                       WholeClassWork.class,
                       Work.class,
                       Caller.class,
+                      Cache.class,
                       TestElection.class,
                       TestElections.class,
                       Shown.class))
@@ -99,10 +102,24 @@ class QuarkusContractTest extends IntervalJobContract {
     }
   }
 
+  /** The first request makes this bean. */
+  @ApplicationScoped
+  static class Cache {
+    @Inject Work work;
+
+    @PostConstruct
+    void fill() {
+      work.cron();
+    }
+
+    void read() {}
+  }
+
   @Singleton
   @Path("/call")
   public static class Caller {
     @Inject Work work;
+    @Inject Cache cache;
     @Inject Event<ContractWork.Sale> sales;
     @Inject EventBus bus;
 
@@ -158,6 +175,12 @@ class QuarkusContractTest extends IntervalJobContract {
     }
 
     @GET
+    @Path("first-use")
+    public void firstUse() {
+      cache.read();
+    }
+
+    @GET
     @Path("optional")
     public void optional() {
       work.plain();
@@ -184,6 +207,7 @@ class QuarkusContractTest extends IntervalJobContract {
     }
     assertThat(RestAssured.get("/route").statusCode()).isEqualTo(500);
     assertThat(RestAssured.get("/call/optional").statusCode()).isEqualTo(204);
+    assertThat(RestAssured.get("/call/first-use").statusCode()).isEqualTo(204);
   }
 
   @Singleton
