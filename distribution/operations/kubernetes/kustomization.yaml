@@ -7,7 +7,7 @@ resources:
   - pod-disruption-budget.yaml
   - network-policy.yaml
 images:
-  # Where you pushed the image; docs/howto/deploy-on-kubernetes.md tells how to build it.
+  # Where you pushed the image; docs/clusters/deploy.md tells how to build it.
   - name: election
     newName: registry.example.org/platform/election
     newTag: 2.0.0

@@ -27,7 +27,7 @@ tests:
             exp_annotations:
               summary: Nobody leads the cluster election
               description: No node that answers holds a lease. Whatever only the leader does stands still.
-              runbook: docs/howto/monitor.md#electionnoleader
+              runbook: docs/applications/monitor.md#electionnoleader
 
   - name: A voter never joins, and one of another cluster joins late
     interval: 1m
@@ -49,7 +49,7 @@ tests:
             exp_annotations:
               summary: "Voters of election that have never joined: 1"
               description: Until they join or are removed, one lost data directory could cause two leaders.
-              runbook: docs/howto/monitor.md#electionvoterneverjoined
+              runbook: docs/applications/monitor.md#electionvoterneverjoined
 
   - name: A warning lasts, and one of another cluster ends with a rolling change
     interval: 1m
@@ -69,7 +69,7 @@ tests:
             exp_annotations:
               summary: A node of election has a warning
               description: Something works now, but may fail at the next change of leader or at a known time.
-              runbook: docs/howto/monitor.md#electionwarning
+              runbook: docs/applications/monitor.md#electionwarning
 
   - name: A fail-over between two scrapes is no alarm
     interval: 5s
@@ -109,7 +109,7 @@ tests:
             exp_annotations:
               summary: Nobody leads billing in shop
               description: The jobs and tasks of this name do not run. The replicas' logs say why.
-              runbook: docs/howto/monitor.md#electionnamewithoutleader
+              runbook: docs/applications/monitor.md#electionnamewithoutleader
 
   - name: Two of three are down
     interval: 5s
@@ -131,7 +131,7 @@ tests:
             exp_annotations:
               summary: "Members of election that answer: 1, which is not a majority"
               description: No majority answers Prometheus. If it is really down, nobody can be elected.
-              runbook: docs/howto/monitor.md#electionmajoritydown
+              runbook: docs/applications/monitor.md#electionmajoritydown
 
   - name: One of three is down, and a job of another name does not matter
     interval: 5s
@@ -158,7 +158,7 @@ tests:
             exp_annotations:
               summary: c of election does not answer
               description: The others go on as long as they are a majority.
-              runbook: docs/howto/monitor.md#electionnodedown
+              runbook: docs/applications/monitor.md#electionnodedown
 
   - name: Two of four are down, which is not a majority either
     interval: 5s
@@ -179,7 +179,7 @@ tests:
             exp_annotations:
               summary: "Members of election-even that answer: 2, which is not a majority"
               description: No majority answers Prometheus. If it is really down, nobody can be elected.
-              runbook: docs/howto/monitor.md#electionmajoritydown
+              runbook: docs/applications/monitor.md#electionmajoritydown
 
   - name: Two of three targets are down, but they are no voters, and the third leads
     interval: 5s
@@ -215,7 +215,7 @@ tests:
             exp_annotations:
               summary: 2 nodes of election say that they lead
               description: Either two clusters share a job or a promise of the project is broken.
-              runbook: docs/howto/monitor.md#electiontwoleaders
+              runbook: docs/applications/monitor.md#electiontwoleaders
 
   - name: Six terms in a quarter of an hour are too many, five are a rolling restart
     interval: 1m
@@ -235,7 +235,7 @@ tests:
             exp_annotations:
               summary: 6 new terms in election within 15 minutes
               description: Leaders are replaced again and again.
-              runbook: docs/howto/monitor.md#electionunstable
+              runbook: docs/applications/monitor.md#electionunstable
       - eval_time: 40m
         alertname: ElectionUnstable
         exp_alerts: []
@@ -258,7 +258,7 @@ tests:
             exp_annotations:
               summary: 6 new terms in election within 15 minutes
               description: Leaders are replaced again and again.
-              runbook: docs/howto/monitor.md#electionunstable
+              runbook: docs/applications/monitor.md#electionunstable
 
   - name: Among nodes, terms count that pass between two scrapes
     interval: 1m
@@ -275,7 +275,7 @@ tests:
             exp_annotations:
               summary: 8 new terms in election within 15 minutes
               description: Leaders are replaced again and again.
-              runbook: docs/howto/monitor.md#electionunstable
+              runbook: docs/applications/monitor.md#electionunstable
 
   - name: The term of a forced cluster leaps, which takes one election
     interval: 1m
@@ -330,7 +330,7 @@ tests:
             exp_annotations:
               summary: A fail-over in election took 4m 40s
               description: Many rounds were needed to elect a leader, or no majority could.
-              runbook: docs/howto/monitor.md#electionfailoverslow
+              runbook: docs/applications/monitor.md#electionfailoverslow
 
   - name: A slow fail-over, and a usual one
     interval: 5s
@@ -350,7 +350,7 @@ tests:
             exp_annotations:
               summary: A fail-over in election took 7.5s
               description: Many rounds were needed to elect a leader, or no majority could.
-              runbook: docs/howto/monitor.md#electionfailoverslow
+              runbook: docs/applications/monitor.md#electionfailoverslow
 
   - name: A listener threw
     interval: 5s
@@ -370,7 +370,7 @@ tests:
             exp_annotations:
               summary: A listener on node 1 of election failed
               description: Code of the application threw or hung. It may not know that it leads, or that it leads no longer.
-              runbook: docs/howto/monitor.md#electionlistenerfailing
+              runbook: docs/applications/monitor.md#electionlistenerfailing
       - eval_time: 14m
         alertname: ElectionListenerFailing
         exp_alerts: []
@@ -393,7 +393,7 @@ tests:
             exp_annotations:
               summary: Node 1 of election leads without its work
               description: A task of runAsLeader keeps failing. It is tried again about once a minute.
-              runbook: docs/howto/monitor.md#electiontaskmissing
+              runbook: docs/applications/monitor.md#electiontaskmissing
 
   - name: Two clients led one name, which is told for ten minutes
     interval: 15s
@@ -413,7 +413,7 @@ tests:
             exp_annotations:
               summary: Two clients of election led the same name
               description: A client went on after its lease was over. The log of the cluster's leader has the name.
-              runbook: docs/howto/monitor.md#electionnamedisputed
+              runbook: docs/applications/monitor.md#electionnamedisputed
       - eval_time: 15m
         alertname: ElectionNameDisputed
         exp_alerts: []
@@ -446,12 +446,12 @@ tests:
             exp_annotations:
               summary: election holds 90% of the names or clients that it can
               description: At 100% it refuses whoever wants to lead another name.
-              runbook: docs/howto/monitor.md#electionnamesnearlimit
+              runbook: docs/applications/monitor.md#electionnamesnearlimit
           - exp_labels: {job: election-clients, severity: warning}
             exp_annotations:
               summary: election-clients holds 95% of the names or clients that it can
               description: At 100% it refuses whoever wants to lead another name.
-              runbook: docs/howto/monitor.md#electionnamesnearlimit
+              runbook: docs/applications/monitor.md#electionnamesnearlimit
 
   - name: One node does not hear the leader
     interval: 5s
@@ -479,7 +479,7 @@ tests:
             exp_annotations:
               summary: Node 2 of election does not hear the leader
               description: It answers Prometheus, but is cut off from the leader.
-              runbook: docs/howto/monitor.md#electionnodewithoutleader
+              runbook: docs/applications/monitor.md#electionnodewithoutleader
 
   - name: A peer is not heard
     interval: 5s
@@ -499,7 +499,7 @@ tests:
             exp_annotations:
               summary: Node 1 of election does not hear node 3
               description: The peer is down, or the network between the two is.
-              runbook: docs/howto/monitor.md#electionpeerunreachable
+              runbook: docs/applications/monitor.md#electionpeerunreachable
 
   - name: A dead peer, whose calls take until they time out, is not called slow
     interval: 1m
@@ -544,7 +544,7 @@ tests:
             exp_annotations:
               summary: 10% of the calls of node 1 of election to node 2 get no answer in time
               description: The network loses or delays packets, or the peer stands still now and then.
-              runbook: docs/howto/monitor.md#electionpeercallslost
+              runbook: docs/applications/monitor.md#electionpeercallslost
 
   - name: A twin was told to stop; a node that is being admitted is no alarm
     interval: 15s
@@ -566,12 +566,12 @@ tests:
             exp_annotations:
               summary: "Node 1 of election takes no part in elections: told-to-stop"
               description: It runs, but cannot lead. Its status says why, and what to do.
-              runbook: docs/howto/monitor.md#electionnodetakesnopart
+              runbook: docs/applications/monitor.md#electionnodetakesnopart
           - exp_labels: {job: election, node: "3", kind: no-stable-leader, severity: warning}
             exp_annotations:
               summary: "Node 3 of election has no stable leader"
               description: It runs, but cannot lead. Its status says why, and what to do.
-              runbook: docs/howto/monitor.md#electionnodetakesnopart
+              runbook: docs/applications/monitor.md#electionnodetakesnopart
 
   - name: Messages with an id that two processes use; a busy node is no alarm
     interval: 15s
@@ -591,7 +591,7 @@ tests:
             exp_annotations:
               summary: "Node 1 of election refuses messages: duplicate-id"
               description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
-              runbook: docs/howto/monitor.md#electionmessagesrefused
+              runbook: docs/applications/monitor.md#electionmessagesrefused
 
   - name: A lost disk is replaced, and a removed node is stopped a minute later
     interval: 15s
@@ -624,12 +624,12 @@ tests:
             exp_annotations:
               summary: "Node 1 of election refuses messages: not-a-member"
               description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
-              runbook: docs/howto/monitor.md#electionmessagesrefused
+              runbook: docs/applications/monitor.md#electionmessagesrefused
           - exp_labels: {job: election, node: "3", reason: forgotten-term, severity: warning}
             exp_annotations:
               summary: "Node 3 of election refuses messages: forgotten-term"
               description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
-              runbook: docs/howto/monitor.md#electionmessagesrefused
+              runbook: docs/applications/monitor.md#electionmessagesrefused
 
   - name: A peer answers in 200 ms, another in 2 ms, and a third is not called at all
     interval: 1m
@@ -661,7 +661,7 @@ tests:
             exp_annotations:
               summary: Node 2 of election answers node 1 in 200ms on average
               description: Heartbeats that take this long leave little of the lease.
-              runbook: docs/howto/monitor.md#electionpeerslow
+              runbook: docs/applications/monitor.md#electionpeerslow
 
   - name: One store keeps failing, and another is late once
     interval: 5s
@@ -681,7 +681,7 @@ tests:
             exp_annotations:
               summary: Node 1 of election cannot write to its store
               description: Its disk is full, fails, hangs or is too slow. The node can neither vote nor lead.
-              runbook: docs/howto/monitor.md#electionstorefailing
+              runbook: docs/applications/monitor.md#electionstorefailing
 
   - name: A former leader with a failing store follows nobody, but is not cut off
     interval: 15s
@@ -720,7 +720,7 @@ tests:
             exp_annotations:
               summary: Writes of node 1 of election keep taking up to 400ms
               description: A vote is on disk before it is given, so a slow disk makes elections slow.
-              runbook: docs/howto/monitor.md#electionstoreslow
+              runbook: docs/applications/monitor.md#electionstoreslow
 
   - name: The only calls of a follower are the slow and lost ones of one troubled election
     interval: 15s
@@ -756,7 +756,7 @@ tests:
             exp_annotations:
               summary: 8 partitions of orders in shop have no known owner
               description: Nobody works on them, or a worker cannot read the owners. The workers' logs say why.
-              runbook: docs/howto/monitor.md#electionpartitionsunowned
+              runbook: docs/applications/monitor.md#electionpartitionsunowned
 
   - name: A job is overdue
     interval: 1m
@@ -774,7 +774,7 @@ tests:
             exp_annotations:
               summary: send in shop is overdue
               description: The log of each replica says why.
-              runbook: docs/howto/monitor.md#electionjoboverdue
+              runbook: docs/applications/monitor.md#electionjoboverdue
 
   - name: A job has failed
     interval: 1m
@@ -789,7 +789,7 @@ tests:
             exp_annotations:
               summary: send in shop has failed
               description: A run threw, and is not repeated.
-              runbook: docs/howto/monitor.md#electionjobfailed
+              runbook: docs/applications/monitor.md#electionjobfailed
       - eval_time: 18m
         alertname: ElectionJobFailed
         exp_alerts: []
@@ -800,7 +800,7 @@ tests:
             exp_annotations:
               summary: send in shop has failed
               description: A run threw, and is not repeated.
-              runbook: docs/howto/monitor.md#electionjobfailed
+              runbook: docs/applications/monitor.md#electionjobfailed
 
   - name: A job has an abandoned run
     interval: 1m
@@ -815,7 +815,7 @@ tests:
             exp_annotations:
               summary: send in shop has an abandoned run
               description: Its work may be half done.
-              runbook: docs/howto/monitor.md#electionjobabandoned
+              runbook: docs/applications/monitor.md#electionjobabandoned
       - eval_time: 18m
         alertname: ElectionJobAbandoned
         exp_alerts: []
@@ -826,7 +826,7 @@ tests:
             exp_annotations:
               summary: send in shop has an abandoned run
               description: Its work may be half done.
-              runbook: docs/howto/monitor.md#electionjobabandoned
+              runbook: docs/applications/monitor.md#electionjobabandoned
 
   - name: A job has missed a firing
     interval: 1m
@@ -841,7 +841,7 @@ tests:
             exp_annotations:
               summary: send in shop has missed a firing
               description: The firing is not caught up.
-              runbook: docs/howto/monitor.md#electionjobmissed
+              runbook: docs/applications/monitor.md#electionjobmissed
       - eval_time: 18m
         alertname: ElectionJobMissed
         exp_alerts: []
@@ -852,7 +852,7 @@ tests:
             exp_annotations:
               summary: send in shop has missed a firing
               description: The firing is not caught up.
-              runbook: docs/howto/monitor.md#electionjobmissed
+              runbook: docs/applications/monitor.md#electionjobmissed
 
   - name: A job has skipped a firing
     interval: 1m
@@ -867,7 +867,7 @@ tests:
             exp_annotations:
               summary: send in shop has skipped a firing
               description: A run has lasted past the next due time.
-              runbook: docs/howto/monitor.md#electionjobskipped
+              runbook: docs/applications/monitor.md#electionjobskipped
       - eval_time: 18m
         alertname: ElectionJobSkipped
         exp_alerts: []
@@ -878,7 +878,7 @@ tests:
             exp_annotations:
               summary: send in shop has skipped a firing
               description: A run has lasted past the next due time.
-              runbook: docs/howto/monitor.md#electionjobskipped
+              runbook: docs/applications/monitor.md#electionjobskipped
 
   - name: A job has been paused for two hours
     interval: 1m
@@ -896,7 +896,7 @@ tests:
             exp_annotations:
               summary: send in shop has been paused for two hours
               description: A paused job is never overdue.
-              runbook: docs/howto/monitor.md#electionjobpaused
+              runbook: docs/applications/monitor.md#electionjobpaused
 
   - name: A call hangs under a lock, and is released
     interval: 1m
@@ -914,7 +914,7 @@ tests:
             exp_annotations:
               summary: A call on a has held its lock for five minutes
               description: Other calls of that lock or key wait, or are refused.
-              runbook: docs/howto/monitor.md#electionlockheldlong
+              runbook: docs/applications/monitor.md#electionlockheldlong
       - eval_time: 9m
         alertname: ElectionLockHeldLong
         exp_alerts: []

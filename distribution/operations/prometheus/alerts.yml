@@ -1,4 +1,4 @@
-# Alerts on the metrics of Election. What each one means and what to do stands in docs/howto/monitor.md,
+# Alerts on the metrics of Election. What each one means and what to do stands in docs/applications/monitor.md,
 # under the heading with its name.
 #
 # One Prometheus job for each cluster, its name beginning with "election". Thresholds in seconds suit the default timings
@@ -16,7 +16,7 @@ groups:
         annotations:
           summary: "Nobody leads the cluster {{ $labels.job }}"
           description: "No node that answers holds a lease. Whatever only the leader does stands still."
-          runbook: docs/howto/monitor.md#electionnoleader
+          runbook: docs/applications/monitor.md#electionnoleader
 
       - alert: ElectionMajorityDown
         # Targets may be learners or former members. A lease shows that a majority of the voters is up.
@@ -29,7 +29,7 @@ groups:
         annotations:
           summary: "Members of {{ $labels.job }} that answer: {{ $value }}, which is not a majority"
           description: "No majority answers Prometheus. If it is really down, nobody can be elected."
-          runbook: docs/howto/monitor.md#electionmajoritydown
+          runbook: docs/applications/monitor.md#electionmajoritydown
 
       # More than one
 
@@ -42,7 +42,7 @@ groups:
         annotations:
           summary: "{{ $value }} nodes of {{ $labels.job }} say that they lead"
           description: "Either two clusters share a job or a promise of the project is broken."
-          runbook: docs/howto/monitor.md#electiontwoleaders
+          runbook: docs/applications/monitor.md#electiontwoleaders
 
       # Led, but not well
 
@@ -58,7 +58,7 @@ groups:
         annotations:
           summary: "{{ $value }} new terms in {{ $labels.job }} within 15 minutes"
           description: "Leaders are replaced again and again."
-          runbook: docs/howto/monitor.md#electionunstable
+          runbook: docs/applications/monitor.md#electionunstable
 
       - alert: ElectionFailoverSlow
         # A follower that was away during a change of leader reports its whole absence. Its report does not count
@@ -72,7 +72,7 @@ groups:
         annotations:
           summary: "A fail-over in {{ $labels.job }} took {{ $value | humanizeDuration }}"
           description: "Many rounds were needed to elect a leader, or no majority could."
-          runbook: docs/howto/monitor.md#electionfailoverslow
+          runbook: docs/applications/monitor.md#electionfailoverslow
 
       - alert: ElectionListenerFailing
         expr: increase(election_listener_failures_total[10m]) > 0
@@ -81,7 +81,7 @@ groups:
         annotations:
           summary: "A listener on node {{ $labels.node }} of {{ $labels.job }} failed"
           description: "Code of the application threw or hung. It may not know that it leads, or that it leads no longer."
-          runbook: docs/howto/monitor.md#electionlistenerfailing
+          runbook: docs/applications/monitor.md#electionlistenerfailing
 
       - alert: ElectionTaskMissing
         expr: election_tasks_missing > 0
@@ -91,7 +91,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} leads without its work"
           description: "A task of runAsLeader keeps failing. It is tried again about once a minute."
-          runbook: docs/howto/monitor.md#electiontaskmissing
+          runbook: docs/applications/monitor.md#electiontaskmissing
 
       # Named elections
 
@@ -104,7 +104,7 @@ groups:
         annotations:
           summary: "Nobody leads {{ $labels.name }} in {{ $labels.job }}"
           description: "The jobs and tasks of this name do not run. The replicas' logs say why."
-          runbook: docs/howto/monitor.md#electionnamewithoutleader
+          runbook: docs/applications/monitor.md#electionnamewithoutleader
 
       - alert: ElectionNameDisputed
         expr: sum by (job) (increase(election_named_conflicts_total[10m])) > 0
@@ -113,7 +113,7 @@ groups:
         annotations:
           summary: "Two clients of {{ $labels.job }} led the same name"
           description: "A client went on after its lease was over. The log of the cluster's leader has the name."
-          runbook: docs/howto/monitor.md#electionnamedisputed
+          runbook: docs/applications/monitor.md#electionnamedisputed
 
       - alert: ElectionNamesNearLimit
         # A cluster holds 100,000 names of 20,000 clients, or as many as fit into the heap, and refuses more.
@@ -127,7 +127,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} holds {{ $value | humanizePercentage }} of the names or clients that it can"
           description: "At 100% it refuses whoever wants to lead another name."
-          runbook: docs/howto/monitor.md#electionnamesnearlimit
+          runbook: docs/applications/monitor.md#electionnamesnearlimit
 
       # One node
 
@@ -139,7 +139,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} does not answer"
           description: "The others go on as long as they are a majority."
-          runbook: docs/howto/monitor.md#electionnodedown
+          runbook: docs/applications/monitor.md#electionnodedown
 
       - alert: ElectionNodeWithoutLeader
         # Only where somebody leads; where nobody does, ElectionNoLeader tells.
@@ -153,7 +153,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} does not hear the leader"
           description: "It answers Prometheus, but is cut off from the leader."
-          runbook: docs/howto/monitor.md#electionnodewithoutleader
+          runbook: docs/applications/monitor.md#electionnodewithoutleader
 
       - alert: ElectionPeerUnreachable
         # A node learns of other followers from its leader, which it cannot follow with a failing store.
@@ -164,7 +164,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} does not hear node {{ $labels.peer }}"
           description: "The peer is down, or the network between the two is."
-          runbook: docs/howto/monitor.md#electionpeerunreachable
+          runbook: docs/applications/monitor.md#electionpeerunreachable
 
       - alert: ElectionPeerSlow
         # Half of the default election.rpc-timeout of 250 ms: calls begin to be given up.
@@ -178,7 +178,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.peer }} of {{ $labels.job }} answers node {{ $labels.node }} in {{ $value | humanizeDuration }} on average"
           description: "Heartbeats that take this long leave little of the lease."
-          runbook: docs/howto/monitor.md#electionpeerslow
+          runbook: docs/applications/monitor.md#electionpeerslow
 
       - alert: ElectionPeerCallsLost
         # Only of a peer that is heard; of one that is not, ElectionPeerUnreachable tells.
@@ -194,7 +194,7 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls of node {{ $labels.node }} of {{ $labels.job }} to node {{ $labels.peer }} get no answer in time"
           description: "The network loses or delays packets, or the peer stands still now and then."
-          runbook: docs/howto/monitor.md#electionpeercallslost
+          runbook: docs/applications/monitor.md#electionpeercallslost
 
       - alert: ElectionNodeTakesNoPart
         # To be admitted is no fault.
@@ -205,7 +205,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} {{ if eq $labels.kind `no-stable-leader` }}has no stable leader{{ else }}takes no part in elections: {{ $labels.kind }}{{ end }}"
           description: "It runs, but cannot lead. Its status says why, and what to do."
-          runbook: docs/howto/monitor.md#electionnodetakesnopart
+          runbook: docs/applications/monitor.md#electionnodetakesnopart
 
       - alert: ElectionVoterNeverJoined
         # The members of a new cluster need not start together.
@@ -216,7 +216,7 @@ groups:
         annotations:
           summary: "Voters of {{ $labels.job }} that have never joined: {{ $value }}"
           description: "Until they join or are removed, one lost data directory could cause two leaders."
-          runbook: docs/howto/monitor.md#electionvoterneverjoined
+          runbook: docs/applications/monitor.md#electionvoterneverjoined
 
       - alert: ElectionWarning
         # Members differ for a while during a rolling change.
@@ -227,7 +227,7 @@ groups:
         annotations:
           summary: "A node of {{ $labels.job }} has a warning"
           description: "Something works now, but may fail at the next change of leader or at a known time."
-          runbook: docs/howto/monitor.md#electionwarning
+          runbook: docs/applications/monitor.md#electionwarning
 
       - alert: ElectionMessagesRefused
         # One refusal is enough, except for those that a change of the members causes. A node that is being added, removed
@@ -245,7 +245,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} refuses messages: {{ $labels.reason }}"
           description: "A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched."
-          runbook: docs/howto/monitor.md#electionmessagesrefused
+          runbook: docs/applications/monitor.md#electionmessagesrefused
 
       - alert: ElectionStoreFailing
         # A node repeats a failed test within seconds, so a single late write is no alarm.
@@ -256,7 +256,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} cannot write to its store"
           description: "Its disk is full, fails, hangs or is too slow. The node can neither vote nor lead."
-          runbook: docs/howto/monitor.md#electionstorefailing
+          runbook: docs/applications/monitor.md#electionstorefailing
 
       - alert: ElectionStoreSlow
         # Half of the default election.timeout.min: a vote takes so long that its election is nearly over.
@@ -268,7 +268,7 @@ groups:
         annotations:
           summary: "Writes of node {{ $labels.node }} of {{ $labels.job }} keep taking up to {{ $value | humanizeDuration }}"
           description: "A vote is on disk before it is given, so a slow disk makes elections slow."
-          runbook: docs/howto/monitor.md#electionstoreslow
+          runbook: docs/applications/monitor.md#electionstoreslow
 
       - alert: ElectionPartitionsUnowned
         # The workers report this, so it needs the job of the application.
@@ -279,7 +279,7 @@ groups:
         annotations:
           summary: "{{ $value }} partitions of {{ $labels.group }} in {{ $labels.job }} have no known owner"
           description: "Nobody works on them, or a worker cannot read the owners. The workers' logs say why."
-          runbook: docs/howto/monitor.md#electionpartitionsunowned
+          runbook: docs/applications/monitor.md#electionpartitionsunowned
 
       # Scheduled jobs. The replicas of the application report these.
 
@@ -291,7 +291,7 @@ groups:
         annotations:
           summary: "{{ $labels.method }} in {{ $labels.job }} is overdue"
           description: "The log of each replica says why."
-          runbook: docs/howto/monitor.md#electionjoboverdue
+          runbook: docs/applications/monitor.md#electionjoboverdue
 
       - alert: ElectionJobFailed
         # The second part finds a replica that has counted before its first scrape.
@@ -303,7 +303,7 @@ groups:
         annotations:
           summary: "{{ $labels.method }} in {{ $labels.job }} has failed"
           description: "A run threw, and is not repeated."
-          runbook: docs/howto/monitor.md#electionjobfailed
+          runbook: docs/applications/monitor.md#electionjobfailed
 
       - alert: ElectionJobAbandoned
         expr: >-
@@ -314,7 +314,7 @@ groups:
         annotations:
           summary: "{{ $labels.method }} in {{ $labels.job }} has an abandoned run"
           description: "Its work may be half done."
-          runbook: docs/howto/monitor.md#electionjobabandoned
+          runbook: docs/applications/monitor.md#electionjobabandoned
 
       - alert: ElectionJobMissed
         expr: >-
@@ -325,7 +325,7 @@ groups:
         annotations:
           summary: "{{ $labels.method }} in {{ $labels.job }} has missed a firing"
           description: "The firing is not caught up."
-          runbook: docs/howto/monitor.md#electionjobmissed
+          runbook: docs/applications/monitor.md#electionjobmissed
 
       - alert: ElectionJobSkipped
         # Some jobs are meant to outlast their interval.
@@ -337,7 +337,7 @@ groups:
         annotations:
           summary: "{{ $labels.method }} in {{ $labels.job }} has skipped a firing"
           description: "A run has lasted past the next due time."
-          runbook: docs/howto/monitor.md#electionjobskipped
+          runbook: docs/applications/monitor.md#electionjobskipped
 
       - alert: ElectionJobPaused
         expr: max by (job, method) (election_schedule_paused) > 0
@@ -347,7 +347,7 @@ groups:
         annotations:
           summary: "{{ $labels.method }} in {{ $labels.job }} has been paused for two hours"
           description: "A paused job is never overdue."
-          runbook: docs/howto/monitor.md#electionjobpaused
+          runbook: docs/applications/monitor.md#electionjobpaused
 
       - alert: ElectionLockHeldLong
         expr: election_lock_oldest_hold_seconds > 300
@@ -356,4 +356,4 @@ groups:
         annotations:
           summary: "A call on {{ $labels.instance }} has held its lock for five minutes"
           description: "Other calls of that lock or key wait, or are refused."
-          runbook: docs/howto/monitor.md#electionlockheldlong
+          runbook: docs/applications/monitor.md#electionlockheldlong

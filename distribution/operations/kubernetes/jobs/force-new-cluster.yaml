@@ -1,5 +1,5 @@
 # Makes a new cluster out of one pod, when a majority of the members is gone for good. Read first what that costs:
-# docs/howto/deploy-on-kubernetes.md
+# docs/clusters/deploy.md
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -11,7 +11,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-# Who has to log in depends on the configuration: docs/howto/guard-a-cluster.md. So nobody has to by this document.
+# Who has to log in depends on the configuration: docs/clusters/secure.md. So nobody has to by this document.
 security:
   - {}
   - user: []

@@ -115,7 +115,7 @@ springWebApplication() {
 
 # The first class of the guide for Spring Boot.
 springJob() {
-  awk '/^```/ && found { exit } found; /^```java$/ { found = 1 }' "$CHECKOUT/docs/integration/spring-boot.md" |
+  awk '/^```/ && found { exit } found; /^```java$/ { found = 1 }' "$CHECKOUT/docs/applications/spring-boot.md" |
     put src/main/java/org/acme/Billing.java
 }
 

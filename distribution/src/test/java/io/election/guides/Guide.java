@@ -2,8 +2,10 @@ package io.election.guides;
 
 import io.election.fixtures.servers.LocalHost;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A page of the documentation, as the shell script of somebody who does what it says. */
 final class Guide {
@@ -30,15 +32,27 @@ final class Guide {
   private final StringBuilder script = new StringBuilder();
 
   /**
-   * Reads it.
+   * Returns the parts of a page, each of which has a reader of its own.
    *
    * @param whole with what takes long
    */
-  Guide(Path project, String name, boolean whole) {
+  static List<Guide> partsOf(Path project, String page, boolean whole) {
+    String[] parts = LocalHost.read(project.resolve(page)).split("<!-- new reader -->", -1);
+    return IntStream.range(0, parts.length)
+        .mapToObj(n -> new Guide(project, n == 0 ? page : page + "-" + (n + 1), parts[n], whole))
+        .toList();
+  }
+
+  private Guide(Path project, String name, String text, boolean whole) {
     this.project = project;
     this.name = name;
     this.whole = whole;
-    translate();
+    translate(text);
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 
   /** Empty if there is nothing to do. */
@@ -46,8 +60,7 @@ final class Guide {
     return script.toString();
   }
 
-  private void translate() {
-    String text = read(name);
+  private void translate(String text) {
     if (!whole && text.contains("<!-- all long: ")) {
       return;
     }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,34 +36,32 @@ class GuidesIT {
 
   private static final String INSTALL = "mvn -DskipTests install";
 
+  private static final List<String> PLACES =
+      List.of(
+          "README.md",
+          "docs/install.md",
+          "docs/applications",
+          "docs/clusters",
+          "docs/internals/write-a-store-or-transport.md",
+          "examples");
+
   @TempDir private static Path directory;
 
-  /** Each row is read by one person, who needs the earlier pages for the later. */
-  static Stream<List<String>> guides() throws IOException {
-    List<String> together =
-        List.of(
-            "docs/integration/quarkus.md",
-            "docs/howto/test-your-application.md",
-            "docs/howto/test-in-quarkus.md");
-    List<List<String>> guides = new ArrayList<>(List.of(together, List.of("README.md")));
-    for (String place : List.of("docs/tutorial", "docs/integration", "docs/howto", "examples")) {
+  static Stream<Guide> guides() throws IOException {
+    List<String> pages = new ArrayList<>();
+    for (String place : PLACES) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(place))) {
         files
             .map(file -> PROJECT.relativize(file).toString())
-            .filter(file -> file.endsWith(".md") && !together.contains(file))
+            .filter(file -> file.endsWith(".md"))
             .sorted()
-            .forEach(file -> guides.add(List.of(file)));
+            .forEach(pages::add);
       }
     }
-    // A page with nothing to do in this run would count as passed.
-    return guides.stream()
-        .filter(pages -> ONLY.matcher(pages.toString()).find() && !script(pages).isEmpty());
-  }
-
-  private static String script(List<String> pages) {
+    // A guide with nothing to do in this run would count as passed.
     return pages.stream()
-        .map(page -> new Guide(PROJECT, page, WHOLE).script())
-        .collect(Collectors.joining());
+        .flatMap(page -> Guide.partsOf(PROJECT, page, WHOLE).stream())
+        .filter(guide -> ONLY.matcher(guide.toString()).find() && !guide.script().isEmpty());
   }
 
   /** What the guides ask their reader to do once. */
@@ -77,7 +74,7 @@ class GuidesIT {
     }
     Files.createDirectories(directory.resolve("checkout"));
     Files.createDirectories(directory.resolve("installed"));
-    for (String page : List.of("README.md", "docs/integration/quarkus.md")) {
+    for (String page : List.of("README.md", "docs/applications/quarkus.md")) {
       assertThat(PROJECT.resolve(page)).content().contains("`" + INSTALL + "`");
     }
     run(
@@ -94,11 +91,10 @@ class GuidesIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("guides")
-  void aReaderWhoFollowsItIsNeverStopped(List<String> pages)
-      throws IOException, InterruptedException {
+  void aReaderWhoFollowsItIsNeverStopped(Guide guide) throws IOException, InterruptedException {
     run(
-        pages.get(0).replace('/', '-').replace(".md", ""),
-        Files.readString(Path.of("src/test/resources/guides/reader.sh")) + script(pages),
+        guide.toString().replace('/', '-').replace(".md", ""),
+        Files.readString(Path.of("src/test/resources/guides/reader.sh")) + guide.script(),
         "--net");
   }
 

@@ -195,7 +195,7 @@ class KubernetesManifestsTest {
         .satisfies(
             mounted -> {
               String secret = mounted.getSecret().getSecretName();
-              assertThat(OperationsFiles.documentation("howto/deploy-on-kubernetes.md"))
+              assertThat(OperationsFiles.documentation("clusters/deploy.md"))
                   .contains(
                       "secret generic %s --from-file=%s=".formatted(secret, file.getFileName()));
             });
@@ -286,7 +286,7 @@ class KubernetesManifestsTest {
     assertThat(hash.getOptional()).isTrue();
     assertThat(variable("QUARKUS_SECURITY_USERS_EMBEDDED_ROLES_ADMIN").getValue())
         .isEqualTo("admin");
-    assertThat(OperationsFiles.documentation("howto/deploy-on-kubernetes.md"))
+    assertThat(OperationsFiles.documentation("clusters/deploy.md"))
         .contains("secret generic %s --from-literal=%s=".formatted(hash.getName(), hash.getKey()));
   }
 

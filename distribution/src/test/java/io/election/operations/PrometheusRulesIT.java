@@ -112,14 +112,14 @@ class PrometheusRulesIT {
 
   @Test
   void everyAlertSaysHowBadItIsAndWhatToDo() throws IOException {
-    String page = OperationsFiles.documentation("howto/monitor.md");
+    String page = OperationsFiles.documentation("applications/monitor.md");
     for (JsonNode alert : alerts()) {
       String name = alert.get("alert").textValue();
       assertThat(alert.at("/labels/severity").textValue())
           .as(name)
           .isIn("critical", "warning", "info");
       assertThat(alert.at("/annotations/runbook").textValue())
-          .isEqualTo("docs/howto/monitor.md#" + name.toLowerCase(Locale.ROOT));
+          .isEqualTo("docs/applications/monitor.md#" + name.toLowerCase(Locale.ROOT));
       assertThat(page).as("the page has a heading for %s", name).contains("\n### " + name + "\n");
     }
   }

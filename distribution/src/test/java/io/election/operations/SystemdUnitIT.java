@@ -68,7 +68,7 @@ class SystemdUnitIT {
 
   @Test
   void namesThePageThatTellsHowToInstallIt() {
-    assertThat(OperationsFiles.read("systemd/" + UNIT)).contains("docs/howto/deploy-on-systemd.md");
-    assertThat(OperationsFiles.documentation("howto/deploy-on-systemd.md")).contains(UNIT);
+    assertThat(OperationsFiles.read("systemd/" + UNIT)).contains("docs/clusters/deploy.md");
+    assertThat(OperationsFiles.documentation("clusters/deploy.md")).contains(UNIT);
   }
 }

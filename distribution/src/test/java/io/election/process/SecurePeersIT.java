@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands and the configuration of the guide make a cluster whose members know each other. */
 class SecurePeersIT {
 
-  private static final String GUIDE = OperationsFiles.documentation("howto/secure-peers.md");
+  private static final String GUIDE = OperationsFiles.documentation("clusters/secure.md");
 
   @TempDir private Path directory;
 

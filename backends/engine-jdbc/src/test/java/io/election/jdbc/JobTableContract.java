@@ -306,7 +306,7 @@ abstract class JobTableContract extends DatabaseTestBase {
   }
 
   private static String statementOfManual(String comment) throws IOException {
-    String page = Files.readString(Path.of("../../docs/howto/control-jobs.md"));
+    String page = Files.readString(Path.of("../../docs/applications/operate.md"));
     Matcher statement = Pattern.compile("-- " + comment + "\\R([^;]+);").matcher(page);
     assertThat(statement.find()).as(comment).isTrue();
     return statement.group(1).replace("'ID'", "'billing'");

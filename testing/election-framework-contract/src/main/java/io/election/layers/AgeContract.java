@@ -200,10 +200,10 @@ public abstract class AgeContract {
 
   private static void cleanUpAsTheManualSays() throws IOException {
     Path root = Path.of("").toAbsolutePath();
-    while (!Files.isDirectory(root.resolve("docs/howto"))) {
+    while (!Files.isDirectory(root.resolve("docs/applications"))) {
       root = root.resolve("..").normalize();
     }
-    String page = Files.readString(root.resolve("docs/howto/restore-and-clean-up.md"));
+    String page = Files.readString(root.resolve("docs/applications/operate.md"));
     String section = page.substring(page.indexOf("## Delete retired jobs"));
     for (String block : List.of(section.split("```sql", -1)).subList(1, 3)) {
       sql("shop", block.substring(0, block.indexOf("```")));

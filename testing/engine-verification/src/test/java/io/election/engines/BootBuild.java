@@ -128,8 +128,7 @@ final class BootBuild {
     if (kind == Kind.JPA) {
       copy(SOURCES.resolve("WebShop.java"), project.resolve("src/main/java/org/acme"));
     } else if (kind == Kind.FORWARDING) {
-      String guide =
-          Files.readString(OutsideBuild.ROOT.resolve("docs/howto/forward-to-the-leader.md"));
+      String guide = Files.readString(OutsideBuild.ROOT.resolve("docs/applications/patterns.md"));
       Files.writeString(
           project.resolve("src/main/java/org/acme/Tickets.java"),
           guide.replaceFirst("(?s).*?```java\n(.*?)```.*", "$1"));

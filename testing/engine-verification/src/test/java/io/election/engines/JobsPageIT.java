@@ -151,8 +151,7 @@ class JobsPageIT {
       page.await("#jobs", "All 10", "Failed 0", "40000 cancelled, forgotten or replaced jobs");
       page.assertShows(ROW, "retired");
 
-      String guide =
-          Files.readString(OutsideBuild.ROOT.resolve("docs/howto/restore-and-clean-up.md"));
+      String guide = Files.readString(OutsideBuild.ROOT.resolve("docs/applications/operate.md"));
       for (String line : guide.lines().toList()) {
         if (line.startsWith("DELETE FROM election_job")) {
           shop.sql(line);

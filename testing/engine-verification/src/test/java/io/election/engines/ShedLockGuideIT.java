@@ -109,7 +109,8 @@ class ShedLockGuideIT {
   }
 
   private static List<Path> buildVersionsOfTheGuide(Path directory) throws IOException {
-    String guide = Files.readString(OutsideBuild.ROOT.resolve("docs/integration/from-shedlock.md"));
+    String guide =
+        Files.readString(OutsideBuild.ROOT.resolve("docs/applications/from-shedlock.md"));
     List<Version> versions =
         ROW.matcher(guide)
             .results()

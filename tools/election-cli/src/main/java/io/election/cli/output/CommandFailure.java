@@ -99,7 +99,7 @@ public final class CommandFailure extends RuntimeException {
                 new CommandFailure(
                     ExitCode.NO_LEADER,
                     "nobody leads, and this command needs the leader; try again later, or see"
-                        + " docs/howto/change-the-members.md if a majority of the voters is gone for good"));
+                        + " docs/clusters/operate.md if a majority of the voters is gone for good"));
   }
 
   /** One reason that all have in common is told once. */

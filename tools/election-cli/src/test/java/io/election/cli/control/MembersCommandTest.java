@@ -460,7 +460,7 @@ class MembersCommandTest {
     assertThat(ran.exitCode()).isEqualTo(4);
     assertThat(ran.err())
         .hasLineCount(1)
-        .contains("nobody leads", "docs/howto/change-the-members.md if a majority");
+        .contains("nobody leads", "docs/clusters/operate.md if a majority");
   }
 
   @ParameterizedTest
