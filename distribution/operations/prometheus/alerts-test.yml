@@ -49,7 +49,7 @@ tests:
             exp_annotations:
               summary: "Voters of election that have never joined: 1"
               description: Until they join or are removed, one lost data directory could cause two leaders.
-              runbook: docs/applications/monitor.md#electionvoterneverjoined
+              runbook: docs/clusters/monitor.md#electionvoterneverjoined
 
   - name: A warning lasts, and one of another cluster ends with a rolling change
     interval: 1m
@@ -69,7 +69,7 @@ tests:
             exp_annotations:
               summary: A node of election has a warning
               description: Something works now, but may fail at the next change of leader or at a known time.
-              runbook: docs/applications/monitor.md#electionwarning
+              runbook: docs/clusters/monitor.md#electionwarning
 
   - name: A fail-over between two scrapes is no alarm
     interval: 5s
@@ -131,7 +131,7 @@ tests:
             exp_annotations:
               summary: "Members of election that answer: 1, which is not a majority"
               description: No majority answers Prometheus. If it is really down, nobody can be elected.
-              runbook: docs/applications/monitor.md#electionmajoritydown
+              runbook: docs/clusters/monitor.md#electionmajoritydown
 
   - name: One of three is down, and a job of another name does not matter
     interval: 5s
@@ -158,7 +158,7 @@ tests:
             exp_annotations:
               summary: c of election does not answer
               description: The others go on as long as they are a majority.
-              runbook: docs/applications/monitor.md#electionnodedown
+              runbook: docs/clusters/monitor.md#electionnodedown
 
   - name: Two of four are down, which is not a majority either
     interval: 5s
@@ -179,7 +179,7 @@ tests:
             exp_annotations:
               summary: "Members of election-even that answer: 2, which is not a majority"
               description: No majority answers Prometheus. If it is really down, nobody can be elected.
-              runbook: docs/applications/monitor.md#electionmajoritydown
+              runbook: docs/clusters/monitor.md#electionmajoritydown
 
   - name: Two of three targets are down, but they are no voters, and the third leads
     interval: 5s
@@ -330,7 +330,7 @@ tests:
             exp_annotations:
               summary: A fail-over in election took 4m 40s
               description: Many rounds were needed to elect a leader, or no majority could.
-              runbook: docs/applications/monitor.md#electionfailoverslow
+              runbook: docs/clusters/monitor.md#electionfailoverslow
 
   - name: A slow fail-over, and a usual one
     interval: 5s
@@ -350,7 +350,7 @@ tests:
             exp_annotations:
               summary: A fail-over in election took 7.5s
               description: Many rounds were needed to elect a leader, or no majority could.
-              runbook: docs/applications/monitor.md#electionfailoverslow
+              runbook: docs/clusters/monitor.md#electionfailoverslow
 
   - name: A listener threw
     interval: 5s
@@ -370,7 +370,7 @@ tests:
             exp_annotations:
               summary: A listener on node 1 of election failed
               description: Code of the application threw or hung. It may not know that it leads, or that it leads no longer.
-              runbook: docs/applications/monitor.md#electionlistenerfailing
+              runbook: docs/clusters/monitor.md#electionlistenerfailing
       - eval_time: 14m
         alertname: ElectionListenerFailing
         exp_alerts: []
@@ -393,7 +393,7 @@ tests:
             exp_annotations:
               summary: Node 1 of election leads without its work
               description: A task of runAsLeader keeps failing. It is tried again about once a minute.
-              runbook: docs/applications/monitor.md#electiontaskmissing
+              runbook: docs/clusters/monitor.md#electiontaskmissing
 
   - name: Two clients led one name, which is told for ten minutes
     interval: 15s
@@ -413,7 +413,7 @@ tests:
             exp_annotations:
               summary: Two clients of election led the same name
               description: A client went on after its lease was over. The log of the cluster's leader has the name.
-              runbook: docs/applications/monitor.md#electionnamedisputed
+              runbook: docs/clusters/monitor.md#electionnamedisputed
       - eval_time: 15m
         alertname: ElectionNameDisputed
         exp_alerts: []
@@ -446,12 +446,12 @@ tests:
             exp_annotations:
               summary: election holds 90% of the names or clients that it can
               description: At 100% it refuses whoever wants to lead another name.
-              runbook: docs/applications/monitor.md#electionnamesnearlimit
+              runbook: docs/clusters/monitor.md#electionnamesnearlimit
           - exp_labels: {job: election-clients, severity: warning}
             exp_annotations:
               summary: election-clients holds 95% of the names or clients that it can
               description: At 100% it refuses whoever wants to lead another name.
-              runbook: docs/applications/monitor.md#electionnamesnearlimit
+              runbook: docs/clusters/monitor.md#electionnamesnearlimit
 
   - name: One node does not hear the leader
     interval: 5s
@@ -499,7 +499,7 @@ tests:
             exp_annotations:
               summary: Node 1 of election does not hear node 3
               description: The peer is down, or the network between the two is.
-              runbook: docs/applications/monitor.md#electionpeerunreachable
+              runbook: docs/clusters/monitor.md#electionpeerunreachable
 
   - name: A dead peer, whose calls take until they time out, is not called slow
     interval: 1m
@@ -544,7 +544,7 @@ tests:
             exp_annotations:
               summary: 10% of the calls of node 1 of election to node 2 get no answer in time
               description: The network loses or delays packets, or the peer stands still now and then.
-              runbook: docs/applications/monitor.md#electionpeercallslost
+              runbook: docs/clusters/monitor.md#electionpeercallslost
 
   - name: A twin was told to stop; a node that is being admitted is no alarm
     interval: 15s
@@ -591,7 +591,7 @@ tests:
             exp_annotations:
               summary: "Node 1 of election refuses messages: duplicate-id"
               description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
-              runbook: docs/applications/monitor.md#electionmessagesrefused
+              runbook: docs/clusters/monitor.md#electionmessagesrefused
 
   - name: A lost disk is replaced, and a removed node is stopped a minute later
     interval: 15s
@@ -624,12 +624,12 @@ tests:
             exp_annotations:
               summary: "Node 1 of election refuses messages: not-a-member"
               description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
-              runbook: docs/applications/monitor.md#electionmessagesrefused
+              runbook: docs/clusters/monitor.md#electionmessagesrefused
           - exp_labels: {job: election, node: "3", reason: forgotten-term, severity: warning}
             exp_annotations:
               summary: "Node 3 of election refuses messages: forgotten-term"
               description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
-              runbook: docs/applications/monitor.md#electionmessagesrefused
+              runbook: docs/clusters/monitor.md#electionmessagesrefused
 
   - name: A peer answers in 200 ms, another in 2 ms, and a third is not called at all
     interval: 1m
@@ -661,7 +661,7 @@ tests:
             exp_annotations:
               summary: Node 2 of election answers node 1 in 200ms on average
               description: Heartbeats that take this long leave little of the lease.
-              runbook: docs/applications/monitor.md#electionpeerslow
+              runbook: docs/clusters/monitor.md#electionpeerslow
 
   - name: One store keeps failing, and another is late once
     interval: 5s
@@ -681,7 +681,7 @@ tests:
             exp_annotations:
               summary: Node 1 of election cannot write to its store
               description: Its disk is full, fails, hangs or is too slow. The node can neither vote nor lead.
-              runbook: docs/applications/monitor.md#electionstorefailing
+              runbook: docs/clusters/monitor.md#electionstorefailing
 
   - name: A former leader with a failing store follows nobody, but is not cut off
     interval: 15s
@@ -720,7 +720,7 @@ tests:
             exp_annotations:
               summary: Writes of node 1 of election keep taking up to 400ms
               description: A vote is on disk before it is given, so a slow disk makes elections slow.
-              runbook: docs/applications/monitor.md#electionstoreslow
+              runbook: docs/clusters/monitor.md#electionstoreslow
 
   - name: The only calls of a follower are the slow and lost ones of one troubled election
     interval: 15s
@@ -788,7 +788,7 @@ tests:
           - exp_labels: {job: shop, method: send, severity: warning}
             exp_annotations:
               summary: send in shop has failed
-              description: A run threw, and is not repeated.
+              description: A run threw. It is repeated only if the job has retries and a retryDelay.
               runbook: docs/applications/monitor.md#electionjobfailed
       - eval_time: 18m
         alertname: ElectionJobFailed
@@ -799,7 +799,7 @@ tests:
           - exp_labels: {job: shop, method: send, severity: warning}
             exp_annotations:
               summary: send in shop has failed
-              description: A run threw, and is not repeated.
+              description: A run threw. It is repeated only if the job has retries and a retryDelay.
               runbook: docs/applications/monitor.md#electionjobfailed
 
   - name: A job has an abandoned run

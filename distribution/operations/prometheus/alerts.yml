@@ -1,5 +1,5 @@
 # Alerts on the metrics of Election. What each one means and what to do stands in docs/applications/monitor.md,
-# under the heading with its name.
+# or for Raft in docs/clusters/monitor.md, under the heading with its name.
 #
 # One Prometheus job for each cluster, its name beginning with "election". Thresholds in seconds suit the default timings
 # (a heartbeat of 100 ms, timeouts of 500 ms to 1 s); change them together with the timings.
@@ -29,7 +29,7 @@ groups:
         annotations:
           summary: "Members of {{ $labels.job }} that answer: {{ $value }}, which is not a majority"
           description: "No majority answers Prometheus. If it is really down, nobody can be elected."
-          runbook: docs/applications/monitor.md#electionmajoritydown
+          runbook: docs/clusters/monitor.md#electionmajoritydown
 
       # More than one
 
@@ -72,7 +72,7 @@ groups:
         annotations:
           summary: "A fail-over in {{ $labels.job }} took {{ $value | humanizeDuration }}"
           description: "Many rounds were needed to elect a leader, or no majority could."
-          runbook: docs/applications/monitor.md#electionfailoverslow
+          runbook: docs/clusters/monitor.md#electionfailoverslow
 
       - alert: ElectionListenerFailing
         expr: increase(election_listener_failures_total[10m]) > 0
@@ -81,7 +81,7 @@ groups:
         annotations:
           summary: "A listener on node {{ $labels.node }} of {{ $labels.job }} failed"
           description: "Code of the application threw or hung. It may not know that it leads, or that it leads no longer."
-          runbook: docs/applications/monitor.md#electionlistenerfailing
+          runbook: docs/clusters/monitor.md#electionlistenerfailing
 
       - alert: ElectionTaskMissing
         expr: election_tasks_missing > 0
@@ -91,7 +91,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} leads without its work"
           description: "A task of runAsLeader keeps failing. It is tried again about once a minute."
-          runbook: docs/applications/monitor.md#electiontaskmissing
+          runbook: docs/clusters/monitor.md#electiontaskmissing
 
       # Named elections
 
@@ -113,7 +113,7 @@ groups:
         annotations:
           summary: "Two clients of {{ $labels.job }} led the same name"
           description: "A client went on after its lease was over. The log of the cluster's leader has the name."
-          runbook: docs/applications/monitor.md#electionnamedisputed
+          runbook: docs/clusters/monitor.md#electionnamedisputed
 
       - alert: ElectionNamesNearLimit
         # A cluster holds 100,000 names of 20,000 clients, or as many as fit into the heap, and refuses more.
@@ -127,7 +127,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} holds {{ $value | humanizePercentage }} of the names or clients that it can"
           description: "At 100% it refuses whoever wants to lead another name."
-          runbook: docs/applications/monitor.md#electionnamesnearlimit
+          runbook: docs/clusters/monitor.md#electionnamesnearlimit
 
       # One node
 
@@ -139,7 +139,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} does not answer"
           description: "The others go on as long as they are a majority."
-          runbook: docs/applications/monitor.md#electionnodedown
+          runbook: docs/clusters/monitor.md#electionnodedown
 
       - alert: ElectionNodeWithoutLeader
         # Only where somebody leads; where nobody does, ElectionNoLeader tells.
@@ -164,7 +164,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} does not hear node {{ $labels.peer }}"
           description: "The peer is down, or the network between the two is."
-          runbook: docs/applications/monitor.md#electionpeerunreachable
+          runbook: docs/clusters/monitor.md#electionpeerunreachable
 
       - alert: ElectionPeerSlow
         # Half of the default election.rpc-timeout of 250 ms: calls begin to be given up.
@@ -178,7 +178,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.peer }} of {{ $labels.job }} answers node {{ $labels.node }} in {{ $value | humanizeDuration }} on average"
           description: "Heartbeats that take this long leave little of the lease."
-          runbook: docs/applications/monitor.md#electionpeerslow
+          runbook: docs/clusters/monitor.md#electionpeerslow
 
       - alert: ElectionPeerCallsLost
         # Only of a peer that is heard; of one that is not, ElectionPeerUnreachable tells.
@@ -194,7 +194,7 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls of node {{ $labels.node }} of {{ $labels.job }} to node {{ $labels.peer }} get no answer in time"
           description: "The network loses or delays packets, or the peer stands still now and then."
-          runbook: docs/applications/monitor.md#electionpeercallslost
+          runbook: docs/clusters/monitor.md#electionpeercallslost
 
       - alert: ElectionNodeTakesNoPart
         # To be admitted is no fault.
@@ -216,7 +216,7 @@ groups:
         annotations:
           summary: "Voters of {{ $labels.job }} that have never joined: {{ $value }}"
           description: "Until they join or are removed, one lost data directory could cause two leaders."
-          runbook: docs/applications/monitor.md#electionvoterneverjoined
+          runbook: docs/clusters/monitor.md#electionvoterneverjoined
 
       - alert: ElectionWarning
         # Members differ for a while during a rolling change.
@@ -227,7 +227,7 @@ groups:
         annotations:
           summary: "A node of {{ $labels.job }} has a warning"
           description: "Something works now, but may fail at the next change of leader or at a known time."
-          runbook: docs/applications/monitor.md#electionwarning
+          runbook: docs/clusters/monitor.md#electionwarning
 
       - alert: ElectionMessagesRefused
         # One refusal is enough, except for those that a change of the members causes. A node that is being added, removed
@@ -245,7 +245,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} refuses messages: {{ $labels.reason }}"
           description: "A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched."
-          runbook: docs/applications/monitor.md#electionmessagesrefused
+          runbook: docs/clusters/monitor.md#electionmessagesrefused
 
       - alert: ElectionStoreFailing
         # A node repeats a failed test within seconds, so a single late write is no alarm.
@@ -256,7 +256,7 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.job }} cannot write to its store"
           description: "Its disk is full, fails, hangs or is too slow. The node can neither vote nor lead."
-          runbook: docs/applications/monitor.md#electionstorefailing
+          runbook: docs/clusters/monitor.md#electionstorefailing
 
       - alert: ElectionStoreSlow
         # Half of the default election.timeout.min: a vote takes so long that its election is nearly over.
@@ -268,7 +268,7 @@ groups:
         annotations:
           summary: "Writes of node {{ $labels.node }} of {{ $labels.job }} keep taking up to {{ $value | humanizeDuration }}"
           description: "A vote is on disk before it is given, so a slow disk makes elections slow."
-          runbook: docs/applications/monitor.md#electionstoreslow
+          runbook: docs/clusters/monitor.md#electionstoreslow
 
       - alert: ElectionPartitionsUnowned
         # The workers report this, so it needs the job of the application.
@@ -302,7 +302,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.method }} in {{ $labels.job }} has failed"
-          description: "A run threw, and is not repeated."
+          description: "A run threw. It is repeated only if the job has retries and a retryDelay."
           runbook: docs/applications/monitor.md#electionjobfailed
 
       - alert: ElectionJobAbandoned

@@ -112,15 +112,19 @@ class PrometheusRulesIT {
 
   @Test
   void everyAlertSaysHowBadItIsAndWhatToDo() throws IOException {
-    String page = OperationsFiles.documentation("applications/monitor.md");
+    String raft = OperationsFiles.documentation("clusters/monitor.md");
     for (JsonNode alert : alerts()) {
       String name = alert.get("alert").textValue();
+      String heading = "\n### " + name + "\n";
+      String page = raft.contains(heading) ? "clusters/monitor.md" : "applications/monitor.md";
       assertThat(alert.at("/labels/severity").textValue())
           .as(name)
           .isIn("critical", "warning", "info");
       assertThat(alert.at("/annotations/runbook").textValue())
-          .isEqualTo("docs/applications/monitor.md#" + name.toLowerCase(Locale.ROOT));
-      assertThat(page).as("the page has a heading for %s", name).contains("\n### " + name + "\n");
+          .isEqualTo("docs/" + page + "#" + name.toLowerCase(Locale.ROOT));
+      assertThat(OperationsFiles.documentation(page))
+          .as("the page has a heading for %s", name)
+          .contains(heading);
     }
   }
 

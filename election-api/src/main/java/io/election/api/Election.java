@@ -50,6 +50,10 @@ public interface Election {
    * confirmed for a ttl, or for 3 s if that is longer. The leader may have crashed meanwhile, so it
    * must check {@link #isLeader} itself.
    *
+   * <p>A bean that observes {@link LeaderChanged} also makes its replica follow the leader, and
+   * {@link Elections#leave} ends that. Metrics, health checks and {@link NotLeaderException#leader}
+   * do not make it follow, so a client of a Raft cluster may show an earlier leader there.
+   *
    * @return the known leader of the current term, or empty while none is known
    */
   Optional<Leader> leader();
@@ -132,6 +136,9 @@ public interface Election {
    * at least a second, and leads again if no other replica has taken over. In the members' own
    * election, it hands over as {@link ElectionControl#resign} does: without a rest, and not at all
    * if no other member can lead.
+   *
+   * <p>On etcd and Kubernetes, the rest lasts two fifths of the leader's ttl, and at least a
+   * second. A follower with a much longer ttl can miss it.
    */
   void yieldLeadership();
 }

@@ -37,6 +37,12 @@ public interface Elections {
    * name for another reason. It never gives way or makes a lock lasting, and its tasks run only if
    * {@link #election} has entered the name. Returns at once.
    *
+   * <p>A replica makes at most ten requests a second to follow the leaders of all its names. One
+   * request reads up to 1,000 names on a database, and up to 50 on etcd. On Raft it reads up to 50
+   * names; beyond about 1 kB of names, it reads only those that are adjacent in sort order. On
+   * Kubernetes it reads one name, so a watcher of 1,000 names needs 100 s there. A candidate on a
+   * database, etcd or Kubernetes learns the leader from its own campaign, without such requests.
+   *
    * @throws IllegalArgumentException if no election can have that name
    */
   Election watch(String name);

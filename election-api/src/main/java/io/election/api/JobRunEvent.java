@@ -12,6 +12,9 @@ import java.time.Instant;
  * so a crash loses those that a listener has not handled yet. Two replicas can report the same miss
  * or abandoned run. Later versions add no kind of event.
  *
+ * <p>CDI observers with {@code @ObservesAsync} run on that same thread, so a slow one delays later
+ * events too.
+ *
  * @since 3.0
  */
 public sealed interface JobRunEvent

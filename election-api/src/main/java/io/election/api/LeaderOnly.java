@@ -29,6 +29,16 @@ import java.lang.annotation.Target;
  * call of it then throws on a follower. No job or {@link Fenced} method may return a result whose
  * work begins after the call, such as a {@code Stream}.
  *
+ * <p>The lease is checked before the transaction of a {@code @Transactional} method begins. A call
+ * that returns a {@code Mono}, {@code Flux} or {@code Uni} lasts until that result ends, but the
+ * steps of a {@code Multi} or a {@code Stream} are not guarded. Without its Quarkus extension,
+ * {@code election-quarkus} only warns if a method with {@link OnFollower#SKIP} has a result that
+ * cannot be skipped.
+ *
+ * <p>For three seconds after a replica enters an election, a blocking call waits until a leader is
+ * known. A call on the thread that starts the application does not wait, so even the only replica
+ * may skip it. Use {@link Election#runAsLeader(LeaderTask)} for work at the start.
+ *
  * <p>A call inside another call of the same election shares its lease. It is never skipped, and
  * throws {@link NotLeaderException} once that lease has ended, unless a listener is handling a
  * message. Inside a listener, a job in code or an {@link Exclusive} method, a call of another
@@ -73,7 +83,12 @@ public @interface LeaderOnly {
      * demand, a call still throws if it gets no decision, as when the server is down.
      */
     SKIP,
-    /** Fails with {@link NotLeaderException}. */
+    /**
+     * Fails with {@link NotLeaderException}. An {@code @Async} method with a result fails its
+     * future, and an asynchronous observer fails the stage of {@code fireAsync}. The framework only
+     * logs the exception of a transactional event listener in any phase but before the commit, and
+     * that of a {@code void} {@code @Async} method that no request or message has called.
+     */
     THROW,
     /**
      * The default. It acts like {@link #THROW} while an HTTP request is dispatched, or a listener

@@ -131,7 +131,7 @@ final class BootBuild {
       String guide = Files.readString(OutsideBuild.ROOT.resolve("docs/applications/patterns.md"));
       Files.writeString(
           project.resolve("src/main/java/org/acme/Tickets.java"),
-          guide.replaceFirst("(?s).*?```java\n(.*?)```.*", "$1"));
+          guide.replaceFirst("(?s).*?Tickets\\.java`:\\s+```java\n(.*?)```.*", "$1"));
     } else {
       copy(SOURCES.resolve(job), project.resolve("src/main/java/org/acme"));
       copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
