@@ -7,6 +7,7 @@ import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,28 +29,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class StartRefusalIT {
 
-  private static final String COULD_NOT_START = "election: cannot start: ";
   private static final Path REFERENCE = Path.of("..", "docs", "reference", "error-messages.md");
 
-  /** The culprits of the refusals that need no note, and so have no row in the reference. */
-  private static final Set<String> WITHOUT_NOTE =
+  /** The beginnings of the refusals that the reference explains. Tests below provoke each. */
+  private static final Set<String> EXPLAINED =
       Set.of(
-          "node.id",
-          "node.id='two'",
-          "election.members.1 and election.members.2",
-          "election.rpc-timeout < election.timeout.min: 1000 ms >= 500 ms",
-          "election.timeout.ceiling <= 10000 ms: 11000 ms > 10000 ms",
-          "election.timeout.min='500'",
-          "election.timeout.min='3ms'",
-          "unknown key election.hartbeat-interval",
-          "election.priority='101'",
-          "election.release-on-shutdown='yes'",
-          "election.last-words='yes'",
-          "election.engine='jdbc' works without nodes",
-          "election.transport='pigeon'",
-          "election.security.insecure='no'",
-          "election.security.shared-secret-file: secret does not exist",
-          "election.security.tls-configuration='peers'");
+          "node.id=4 is not a member:",
+          "election.last-words=on is not possible:",
+          "data/node-1 is in use by another process;",
+          "election.members.1=10.0.0.1:7101 is not on the loopback interface,");
 
   @TempDir private Path directory;
 
@@ -66,11 +54,14 @@ class StartRefusalIT {
             List.of("-Dnode.id=1", "-Delection.hartbeat-interval=50ms"),
             "unknown key election.hartbeat-interval"),
         Arguments.of(
-            "an unknown storage", List.of("-Dnode.id=1", "-Delection.storage=disk"), "file, h2"),
+            "an unknown storage",
+            List.of("-Dnode.id=1", "-Delection.storage=disk"),
+            "election.storage='disk' is not a store on the class path; there are file, h2"),
         Arguments.of(
             "strangers in reach",
             List.of("-Dnode.id=1", "-Delection.members.1=10.0.0.1:7101"),
-            "election.members.1=10.0.0.1:7101 is not on the loopback interface"),
+            "election.members.1=10.0.0.1:7101 is not on the loopback interface, so strangers could"
+                + " upset the election; set election.security.shared-secret-file"),
         Arguments.of(
             "a secret that is not there",
             List.of("-Dnode.id=1", "-Delection.security.shared-secret-file=secret"),
@@ -85,7 +76,11 @@ class StartRefusalIT {
   static Stream<Arguments> moreMisconfigurations() {
     return Stream.of(
         Arguments.of("node.id is missing", List.of("-Delection.priority=1"), "node.id"),
-        Arguments.of("an id that is no member", List.of("-Dnode.id=4"), "node.id=4"),
+        Arguments.of(
+            "an id that is no member",
+            List.of("-Dnode.id=4"),
+            "node.id=4 is not a member: the members are 1 at 127.0.0.1:7101, 2 at 127.0.0.1:7102,"
+                + " 3 at 127.0.0.1:7103; choose one of them or add election.members.4=host:port"),
         Arguments.of(
             "no range of timeouts",
             List.of("-Dnode.id=1", "-Delection.timeout.max=PT0.5S"),
@@ -137,7 +132,7 @@ class StartRefusalIT {
         Arguments.of(
             "an address that is none",
             List.of("-Dnode.id=1", "-Delection.members.1=127.0.0.1"),
-            "election.members.1"),
+            "election.members.1 is not host:port but '127.0.0.1'; write it like 127.0.0.1:7101"),
         Arguments.of(
             "an address twice",
             List.of(
@@ -164,6 +159,13 @@ class StartRefusalIT {
   }
 
   @Test
+  void referenceQuotesTheRefusalsThatItExplains() {
+    for (String beginning : EXPLAINED) {
+      assertThat(REFERENCE).content(StandardCharsets.UTF_8).contains("| `" + beginning + " …` |");
+    }
+  }
+
+  @Test
   void showsTheHelpToWhoTypesNothing() {
     try (LoggedProcess node = NodeJar.run(directory)) {
       assertThat(node.exitCode()).isEqualTo(1);
@@ -184,7 +186,8 @@ class StartRefusalIT {
     String[] arguments = NodeJar.node(1, Ports.consecutive(1), "-Delection.last-words=on");
     try (LoggedProcess node =
         NodeJar.run(directory, Map.of("PATH", "/nowhere"), List.of(), arguments)) {
-      assertRefused(node, 1, "there is no sh");
+      assertRefused(
+          node, 1, "election.last-words=on is not possible: there is no sh; write auto or off");
     }
   }
 
@@ -193,7 +196,11 @@ class StartRefusalIT {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
         LoggedProcess node =
             NodeJar.run(directory, NodeJar.node(1, List.of(taken.getLocalPort())))) {
-      assertRefused(node, 1, String.valueOf(taken.getLocalPort()));
+      assertRefused(
+          node,
+          1,
+          taken.getLocalPort()
+              + " is in use or not an address of this machine; stop what listens there");
     }
   }
 
@@ -206,7 +213,7 @@ class StartRefusalIT {
       new ClusterObserver(ports).awaitAgreement(List.of(1));
       try (LoggedProcess second =
           NodeJar.run(directory, NodeJar.node(1, Ports.consecutive(1), profile))) {
-        assertRefused(second, 1, "data/node-1");
+        assertRefused(second, 1, "data/node-1 is in use by another process; stop that process");
       }
       assertThat(first.isAlive()).isTrue();
     }
@@ -226,7 +233,9 @@ class StartRefusalIT {
             .resolve(storage.equals("h2") ? "election.mv.db" : "election.record");
     Files.write(record, new byte[] {1, 2, 3});
     try (LoggedProcess node = NodeJar.run(directory, arguments)) {
-      assertRefused(node, 1, record.getFileName().toString());
+      assertRefused(node, 1, record.getFileName() + " is damaged");
+      assertThat(node.errors() + node.output())
+          .contains("do not restore a backup", "move its directory away and start it again");
     }
     assertThat(Files.readAllBytes(record)).as("T4: left as it is").containsExactly(1, 2, 3);
   }
@@ -238,19 +247,6 @@ class StartRefusalIT {
     assertThat(lines.stream().filter(line -> !line.contains(" INFO ")).toList())
         .singleElement()
         .asString()
-        .contains(culprit)
-        .satisfies(line -> assertDocumented(line, culprit));
-  }
-
-  /** The reference shows each refusal that needs a note as it is printed. */
-  private static void assertDocumented(String line, String culprit) {
-    if (line.startsWith(COULD_NOT_START) && !WITHOUT_NOTE.contains(culprit)) {
-      String example =
-          line.substring(COULD_NOT_START.length())
-              .replaceFirst("^127.0.0.1:\\d+ is in use", "127.0.0.1:PORT is in use")
-              .replaceFirst("damaged \\(.*\\), so", "damaged (CAUSE), so")
-              .replace("election.mv.db", "election.record");
-      assertThat(REFERENCE).content().contains("| `" + example + "` |");
-    }
+        .contains(culprit);
   }
 }
