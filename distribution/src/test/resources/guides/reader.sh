@@ -110,7 +110,7 @@ springApplication() {
 # The same with a web server and no database, on the oldest supported Spring Boot.
 springWebApplication() {
   springApplication
-  sed -z -i 's#<version>4[.0-9]*<#<version>3.5.16<#; s#starter-jdbc#starter-web#; s#<dependency>\s*<groupId>com.h2database<.*</dependency>##' pom.xml
+  sed -z -i 's#<version>4[.0-9]*<#<version>4.0.0<#; s#starter-jdbc#starter-web#; s#<dependency>\s*<groupId>com.h2database<.*</dependency>##' pom.xml
 }
 
 # The first class of the guide for Spring Boot.
