@@ -271,7 +271,7 @@ abstract class LeaseTableContract extends RecordRulesContract {
     assertThat(column(url, "SELECT name FROM " + tenant + ".election_lease")).isEmpty();
     logged().clear();
     assertThat(table(direct).read(BILLING)).hasSize(1);
-    assertThat(table(inSchema(tenant), PATIENT).read(List.of("other"))).isEmpty();
+    assertThat(table(inSchema(tenant), PATIENT).read(List.of(tenant))).isEmpty();
     Supplier<List<String>> warnings =
         () -> logged().stream().filter(line -> line.contains("there is also one in")).toList();
     String ofTenant = "(?is).*uses the table " + tenant + ".*";
