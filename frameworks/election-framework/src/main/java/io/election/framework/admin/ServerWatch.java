@@ -101,7 +101,7 @@ public final class ServerWatch {
     long left = sent.sentNanos() + patienceNanos - clock.getAsLong();
     ends(CompletableFuture.anyOf(sent.answer(), result), left);
     if (!result.isDone() && !hasSucceeded(sent)) {
-      throw new LeaseException(name + " does not answer" + lastCause(), null);
+      throw new LeaseException(withLastCause(name + " does not answer"), null);
     }
   }
 
@@ -122,11 +122,14 @@ public final class ServerWatch {
 
   private synchronized void ended(@Nullable Throwable failure) {
     endedNanos = clock.getAsLong();
-    lastCause = failure == null ? "" : ": " + failure.getMessage();
+    lastCause = failure == null ? "" : String.valueOf(failure.getMessage());
   }
 
-  private synchronized String lastCause() {
-    return lastCause;
+  private synchronized String withLastCause(String silence) {
+    if (lastCause.isEmpty()) {
+      return silence;
+    }
+    return lastCause.startsWith(silence) ? lastCause : silence + ": " + lastCause;
   }
 
   private synchronized boolean isInDoubt() {

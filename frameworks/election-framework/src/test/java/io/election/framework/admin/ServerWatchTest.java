@@ -87,6 +87,21 @@ class ServerWatchTest {
   }
 
   @Test
+  void causeThatNamesTheSilenceIsNotRepeated() {
+    String silence = "the database does not answer: refused";
+    ServerWatch.Server server =
+        new ServerWatch(SHORT, now::get)
+            .of(
+                "the database",
+                () -> {
+                  throw new LeaseException(silence, null);
+                });
+
+    Awaiting.await("the cause", () -> outcome(server, () -> hang(readings)).endsWith("refused"));
+    assertThat(outcome(server, () -> "rows")).isEqualTo(silence);
+  }
+
+  @Test
   void failureOfAReadingReachesItsCaller() {
     ServerWatch.Server server = new ServerWatch().of("etcd", () -> "");
     LeaseException denied = new LeaseException("denied", null);
