@@ -117,7 +117,7 @@ final class OverdueCheck {
           + due
           + ": "
           + Objects.requireNonNullElse(obstacle.get(), cause(record, due, now));
-    } else if (backlog.takeReport(now)) {
+    } else if (!view.isFailing() && backlog.takeReport(now)) {
       events.accept(new JobEvent.Queued(due, method.isOnDemand()));
     }
     return null;

@@ -131,6 +131,16 @@ class BacklogTest extends JobStage {
   }
 
   @Test
+  void outageIsNoLackOfThreads() {
+    tenants(BacklogTest::hourly);
+    pass(20_000);
+    store.awayUntil = world.now + MINUTE;
+    pass(50_000);
+    assertLogged("the job store fails");
+    assertThat(world.log).noneMatch(line -> line.contains("wait in turn for a thread"));
+  }
+
+  @Test
   void longRunWithAFixedDelayIsSaidToGoOn() {
     JobPlan plan =
         JobPlan.of(
