@@ -52,11 +52,11 @@ public @interface JobOptions {
    * none. A job with {@link #overlap} cannot have it.
    *
    * <p>A run that reaches it is abandoned: its thread is interrupted or its result is cancelled,
-   * {@link LeaderCall#mayWork} turns false, and its fence refuses each commit. If the code goes on,
-   * the next firing runs beside it on another thread. A {@linkplain #retries retry} waits until the
-   * code has ended, and the next firing replaces it. A cancelled run is not repeated, because its
-   * work may go on unseen. While three such runs go on, their replica begins no other run of the
-   * job.
+   * {@link LeaderCall#mayWork} turns false, and its fence refuses each commit. It cannot begin a
+   * fenced call of another lock or election either. If the code goes on, the next firing runs
+   * beside it on another thread. A {@linkplain #retries retry} waits until the code has ended, and
+   * the next firing replaces it. A cancelled run is not repeated, because its work may go on
+   * unseen. While three such runs go on, their replica begins no other run of the job.
    *
    * @since 3.0
    */

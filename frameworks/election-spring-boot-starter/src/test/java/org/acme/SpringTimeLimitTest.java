@@ -11,6 +11,9 @@ import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.LockKey;
+import io.election.api.NotLeaderException;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
@@ -113,6 +116,69 @@ class SpringTimeLimitTest {
     @Transactional
     void run() {
       work(database);
+    }
+  }
+
+  static class Entries {
+    private final JdbcTemplate sql;
+
+    Entries(DataSource database) {
+      this.sql = new JdbcTemplate(database);
+    }
+
+    @Exclusive("account")
+    @Fenced
+    @Transactional
+    void underKey(@LockKey int id) {
+      sql.update("insert into entry values (?)", id);
+    }
+
+    @LeaderOnly(value = "other", onFollower = OnFollower.THROW)
+    @Fenced
+    @Transactional
+    void inOtherElection(int id) {
+      sql.update("insert into entry values (?)", id);
+    }
+
+    @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
+    void inSameElection() {}
+  }
+
+  /** It has no fence of its own, like each job in code. */
+  static class Unfenced {
+    private final CompletableFuture<List<String>> refusals = new CompletableFuture<>();
+    private final Entries entries;
+
+    Unfenced(Entries entries) {
+      this.entries = entries;
+    }
+
+    @Scheduled(fixedRateString = "24h")
+    @LeaderOnly("stock")
+    @JobOptions(id = "job", timeout = "${limit}")
+    void run() {
+      while (!Thread.interrupted()) {
+        LockSupport.park();
+      }
+      end.join();
+      refusals.complete(
+          List.of(
+              refusal(() -> entries.underKey(1)),
+              refusal(() -> entries.inOtherElection(2)),
+              refusal(entries::inSameElection)));
+    }
+
+    List<String> refusals() {
+      return refusals.join();
+    }
+
+    private static String refusal(Runnable call) {
+      try {
+        call.run();
+        return "none";
+      } catch (NotLeaderException refused) {
+        return String.valueOf(refused.getMessage());
+      }
     }
   }
 
@@ -241,6 +307,24 @@ class SpringTimeLimitTest {
     assertThat(RUNS).map(LeaderCall::attempt).containsExactly(1, 2);
     assertThat(server.ask("select id from entry")).isEqualTo("2");
     assertThat(abandoned(second)).hasSize(1);
+  }
+
+  @Test
+  void runBeyondItsLimitBeginsNoFencedCallOfAnyName() {
+    ConfigurableApplicationContext replica =
+        contexts.start(
+            Stream.concat(with(Unfenced.class).stream(), Stream.of(Entries.class)).toList(),
+            keys("limit=2s"));
+    await("it leads", replica.getBean(Elections.class).election("other")::isLeader);
+    end.complete(null);
+
+    assertThat(replica.getBean(Unfenced.class).refusals())
+        .allSatisfy(
+            refusal ->
+                assertThat(refusal)
+                    .endsWith("does not run: the run of job stock/job has reached its time limit"));
+    replica.getBean(Entries.class).underKey(1);
+    assertThat(server.ask("select id from entry")).as("only the direct call").isEqualTo("1");
   }
 
   @Test

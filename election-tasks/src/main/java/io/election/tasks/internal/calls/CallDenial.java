@@ -51,6 +51,11 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
   public static CallDenial ofFollower(GuardedCall call, String name, @Nullable Reason absence) {
     Election election = Objects.requireNonNull(call.election);
     Leader leader = QuietElection.lastSeenLeader(election).orElse(null);
+    if (call.lease instanceof ClaimedRun run) {
+      // Its replica may well lead.
+      String ended = call.description + " does not run: " + run.describeLoss();
+      return new CallDenial(ended, leader, Reason.LEASE_LOST, false);
+    }
     String message =
         String.format(
             Locale.ROOT,
@@ -68,7 +73,7 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
 
   private static Reason reasonOfFollower(
       GuardedCall call, @Nullable Leader leader, @Nullable Reason absence) {
-    if (call.isInner() || call.lease instanceof ClaimedRun) {
+    if (call.isInner()) {
       return Reason.LEASE_LOST;
     } else if (absence != null) {
       return absence;

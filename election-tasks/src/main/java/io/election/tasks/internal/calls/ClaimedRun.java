@@ -119,6 +119,13 @@ public final class ClaimedRun implements CallLease {
     return isAbandoned || hasTimedOut() || lease.isAbandoned() || !keepsLease.getAsBoolean();
   }
 
+  /** Says why it has no lease. */
+  String describeLoss() {
+    String loss =
+        isAbandoned() ? " was abandoned" : hasEnded ? " has ended" : " has lost its lease";
+    return "the run of job " + job + (hasTimedOut() ? " has reached its time limit" : loss);
+  }
+
   boolean hasLease() {
     return !hasEnded && lease.isValid(clock.getAsLong()) && !isAbandoned();
   }

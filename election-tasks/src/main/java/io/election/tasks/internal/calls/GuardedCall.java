@@ -3,6 +3,7 @@ package io.election.tasks.internal.calls;
 import io.election.api.Election;
 import io.election.api.Fence;
 import io.election.api.LeaderCall;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.results.LateResults;
@@ -258,7 +259,19 @@ public final class GuardedCall extends DrainHold
 
   @Override
   public Fence raise(FenceStore store, @Nullable String row) throws SQLException {
+    requireRunInTime();
     return lease.raise(this, store, row);
+  }
+
+  /**
+   * J29: throws if this call has a lease of its own, and the calling thread is in a run that has
+   * reached its time limit. The fence of that lease would let the run commit.
+   */
+  public void requireRunInTime() {
+    GuardedCall job = lease instanceof ClaimedRun ? null : CallNesting.job();
+    if (job != null && job.lease instanceof ClaimedRun run && run.hasTimedOut()) {
+      throw CallDenial.of(description, run.describeLoss(), Reason.LEASE_LOST).failure();
+    }
   }
 
   /** Returns whether it holds the lock of a key, or several. */

@@ -37,6 +37,8 @@ final class RefusedHolders {
 
   /** Raises the rows of a call, and watches their refusals. */
   Fence raise(FenceStore store, String election, GuardedCall call) throws SQLException {
+    // That refusal says nothing about the row.
+    call.requireRunInTime();
     if (call.holdsKey()) {
       // Each key has a row and tokens of its own, and keys have no bound.
       return call.raise(store, election);
