@@ -134,6 +134,22 @@ class PlugInsTest {
     assertRefused(node(), failed + "java.lang.IllegalStateException: no pool");
   }
 
+  @Test
+  void aMissingClassOfJavaIsNamedWithItsModule() {
+    failures.put(
+        "mine open",
+        () -> {
+          NoClassDefFoundError missing = new NoClassDefFoundError("java/sql/SQLException");
+          missing.initCause(new ClassNotFoundException("java.sql.SQLException"));
+          throw missing;
+        });
+
+    assertRefused(
+        node(),
+        "store mine has failed: the class java.sql.SQLException is missing; start Java with"
+            + " --add-modules java.sql");
+  }
+
   @ParameterizedTest
   @CsvSource({"configure", "hasRecord"})
   void aBrokenStoreThatIsNotChosenDoesNotStopTheNode(String method) {

@@ -5,6 +5,8 @@ import io.election.api.transport.PeerTransportFactory;
 import io.election.member.keys.StartRefusedException;
 import java.io.File;
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceConfigurationError;
@@ -64,13 +66,22 @@ public final class Providers {
   static String describe(Throwable failure) {
     if (failure instanceof NoClassDefFoundError
         && failure.getCause() instanceof ClassNotFoundException missing) {
-      return "the class "
-          + missing.getMessage()
-          + " is missing; add its jar to the class path"
-          + damagedJars();
+      String name = String.valueOf(missing.getMessage());
+      return "the class " + name + " is missing; " + remedyFor(name);
     }
     String own = failure.toString().lines().findFirst().orElse("");
     Throwable cause = failure.getCause();
     return cause == null || own.endsWith(cause.toString()) ? own : own + ": " + describe(cause);
+  }
+
+  /** An automatic module, such as a store, cannot require the modules of Java that it uses. */
+  private static String remedyFor(String missingClass) {
+    String packageName = missingClass.substring(0, Math.max(0, missingClass.lastIndexOf('.')));
+    return ModuleFinder.ofSystem().findAll().stream()
+        .map(ModuleReference::descriptor)
+        .filter(module -> module.packages().contains(packageName))
+        .findFirst()
+        .map(module -> "start Java with --add-modules " + module.name())
+        .orElseGet(() -> "add its jar to the class path" + damagedJars());
   }
 }
