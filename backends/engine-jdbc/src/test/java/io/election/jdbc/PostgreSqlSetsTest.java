@@ -1,12 +1,15 @@
 package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Election;
 import io.election.api.Fence;
 import io.election.api.LeaderCall;
 import io.election.api.Leadership;
 import io.election.api.LockNames;
+import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.client.LeasedElections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,10 +19,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +75,48 @@ class PostgreSqlSetsTest extends DatabaseTestBase {
     }
 
     assertThat(fewest).isLessThanOrEqualTo(most);
+  }
+
+  /** The last key stays busy, so a set that went on would be refused for that key. */
+  @Test
+  void setThatHasLostAKeyAsksForNoFurtherOne() throws Exception {
+    LeasedElections rival = closedLater(JdbcElections.on(spy.source()).ttl(PATIENT).open());
+    LeasedElections elections = closedLater(JdbcElections.on(spy.source()).open());
+    FutureTask<Boolean> call =
+        new FutureTask<>(
+            () -> elections.callExclusively(set(0, 3), Duration.ofSeconds(20), () -> true));
+
+    rival.callExclusively(
+        LockNames.of("account", 2),
+        () -> {
+          rival.runExclusively(
+              LockNames.of("account", 1),
+              () -> {
+                Thread.startVirtualThread(call);
+                takeAway(LockNames.of("account", 0));
+              });
+          return assertThatThrownBy(call::get)
+              .cause()
+              .isInstanceOfSatisfying(
+                  NotLeaderException.class,
+                  refusal -> assertThat(refusal.reason()).isEqualTo(Reason.LEASE_LOST));
+        });
+  }
+
+  /** Waits until the key is held, and then until its holder knows that it has lost it. */
+  private void takeAway(String key) {
+    String update =
+        "UPDATE election_lease SET holder = 'other', instance = 'other', token = token + 1,"
+            + " beat = beat + 1 WHERE holder <> '' AND name = '"
+            + key
+            + "' RETURNING name";
+    eventually(
+        () -> {
+          try (Connection connection = spy.source().getConnection()) {
+            return !column(connection, update).isEmpty();
+          }
+        });
+    eventually(() -> logged().stream().anyMatch(line -> line.contains("but its lease with token")));
   }
 
   @ParameterizedTest

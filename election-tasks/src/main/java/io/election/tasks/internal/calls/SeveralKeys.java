@@ -137,6 +137,10 @@ public final class SeveralKeys implements LockRequest {
   private GuardedCall takeAll(Waiter waiter) {
     boolean needsPlace = !isInCallOfKeys();
     for (int most = names.size(); taken.size() < names.size(); ) {
+      // It cannot run any more, and hundreds of further rounds would only keep others waiting.
+      if (!taken.stream().allMatch(key -> key.lease.covers(key))) {
+        return lostKey();
+      }
       int before = taken.size();
       GuardedCall refusal = needsPlace && names.size() - before > 1 ? queue(waiter) : null;
       if (refusal != null) {
@@ -155,8 +159,7 @@ public final class SeveralKeys implements LockRequest {
     }
     GuardedCall call = HeldKeys.join(taken, description, CallNesting.innermost());
     if (!call.leads()) {
-      String cause = "the lease of one of its keys has ended before it had the others";
-      return measured(GuardedCalls.refused(description, cause, Reason.LEASE_LOST));
+      return lostKey();
     }
     // The meters count one call, whose hold is that of its first own key.
     taken.stream()
@@ -165,6 +168,11 @@ public final class SeveralKeys implements LockRequest {
         .ifPresent(key -> first().measured(key, earlierNanos));
     prepareBody(call);
     return call;
+  }
+
+  private GuardedCall lostKey() {
+    String cause = "the lease of one of its keys has ended before it had the others";
+    return measured(GuardedCalls.refused(description, cause, Reason.LEASE_LOST));
   }
 
   private GuardedCall measured(GuardedCall refusal) {
