@@ -9,6 +9,7 @@ import io.election.api.JobMissed;
 import io.election.spring.test.AutoConfigureFakeScheduler;
 import io.election.test.FakeScheduler;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +43,7 @@ class ChatAlertsTest {
 
   @DynamicPropertySource
   static void startChat(DynamicPropertyRegistry properties) throws IOException {
-    chat = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    chat = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     chat.createContext(
         "/secret-hook",
         exchange -> {

@@ -36,7 +36,7 @@ sealed interface CallLease
   /** The same, unless the application implements or fakes the election, which then decides. */
   default boolean letsBegin(GuardedCall call) {
     Election own = call.election;
-    return own != null && call.awaitedBy == null ? own.isLeader() : admits(call);
+    return (own != null && call.awaitedBy == null) ? own.isLeader() : admits(call);
   }
 
   /** Returns whether it covers a call at this instant. */
