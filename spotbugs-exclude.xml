@@ -23,7 +23,7 @@
   </Match>
   <!-- One thread writes; what others read is volatile. -->
   <Match>
-    <Class name="~io\.election\.(engine\.driver\.(LoopProgress|MachineDriver)|tasks\.SupervisedTask|client\.internal\.elections\.(LeasedElection|FollowedNames|LeaseKeeper|SessionKeeper|BackendKeeper))"/>
+    <Class name="~io\.election\.(engine\.driver\.(LoopProgress|MachineDriver)|tasks\.internal\.work\.SupervisedTask|client\.internal\.elections\.(LeasedElection|FollowedNames|LeaseKeeper|SessionKeeper|BackendKeeper))"/>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
   </Match>
   <!-- A BargingMonitor guards these fields. SpotBugs does not know that lock. -->

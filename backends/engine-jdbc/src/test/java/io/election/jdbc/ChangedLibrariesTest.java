@@ -87,6 +87,7 @@ class ChangedLibrariesTest extends DatabaseTestBase {
     @SuppressWarnings("unused") // Reflection reads it.
     private final Object pool =
         new Object() {
+          @SuppressWarnings("UnusedVariable")
           private final int poolState = 0;
 
           private Connection newConnection() throws SQLException {
