@@ -42,7 +42,7 @@ class GuidesIT {
           "docs/install.md",
           "docs/applications",
           "docs/clusters",
-          "docs/internals/write-a-store-or-transport.md",
+          "docs/reference/write-a-store-or-transport.md",
           "examples");
 
   @TempDir private static Path directory;
