@@ -14,21 +14,17 @@ import java.util.function.Predicate;
 /** Marks a fake of {@code election-test}, on which the frameworks do not depend. */
 public interface TestKit {
 
-  /** The listeners of an application's jobs. */
-  interface Audience {
-
-    /** Adds a listener. */
-    Registration subscribe(Consumer<JobRunEvent> listener);
-
-    /** Sends an event, and returns when the listeners have handled it. */
-    void send(JobRunEvent event);
-  }
-
   /** A fake that runs jobs. */
   interface Jobs extends TestKit {
 
-    /** Shares the events of jobs with an application from now on. */
-    void shareEventsWith(Audience application);
+    /**
+     * Shares the events of jobs with an application from now on.
+     *
+     * @param subscribe adds a listener to those of the application
+     * @param send sends an event, and returns when these listeners have handled it
+     */
+    void shareEventsWith(
+        Function<Consumer<JobRunEvent>, Registration> subscribe, Consumer<JobRunEvent> send);
   }
 
   /** Fake elections, whose free locks the engine in this process can grant. */

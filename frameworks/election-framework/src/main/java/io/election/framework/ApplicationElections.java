@@ -428,7 +428,7 @@ public final class ApplicationElections {
 
   /** Lets the listeners of a test's fake and those of the application hear the same events. */
   public void shareEventsWith(TestKit.Jobs fake) {
-    fake.shareEventsWith(new StagedEvents(jobListeners));
+    new StagedEvents(jobListeners).shareWith(fake);
   }
 
   /** J31: lets the listeners of jobs finish, in the time that a stop has left. */

@@ -274,8 +274,9 @@ public class FakeElections implements Elections, ReenterableElections, TestKit.L
 
   /** Serves the framework layers. A test does not need it. */
   @Override
-  public void shareEventsWith(TestKit.Audience audience) {
-    runListeners.join(audience);
+  public void shareEventsWith(
+      Function<Consumer<JobRunEvent>, Registration> subscribe, Consumer<JobRunEvent> send) {
+    runListeners.join(subscribe, send);
   }
 
   /**

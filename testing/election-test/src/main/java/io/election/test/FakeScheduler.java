@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -101,8 +102,9 @@ public class FakeScheduler implements LeaderScheduler, TestKit.Scheduler {
 
   /** Serves the framework layers. A test does not need it. */
   @Override
-  public void shareEventsWith(TestKit.Audience audience) {
-    runListeners.join(audience);
+  public void shareEventsWith(
+      Function<Consumer<JobRunEvent>, Registration> subscribe, Consumer<JobRunEvent> send) {
+    runListeners.join(subscribe, send);
   }
 
   @Override

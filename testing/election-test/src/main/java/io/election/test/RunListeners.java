@@ -5,7 +5,6 @@ import io.election.api.JobFailed;
 import io.election.api.JobRunEvent;
 import io.election.api.JobSucceeded;
 import io.election.api.Registration;
-import io.election.api.internal.TestKit;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +36,11 @@ final class RunListeners {
     return () -> listeners.remove(own);
   }
 
-  synchronized void join(TestKit.Audience application) {
+  synchronized void join(
+      Function<Consumer<JobRunEvent>, Registration> subscribe, Consumer<JobRunEvent> send) {
     relay.close();
-    relay = application.subscribe(this::tell);
-    sender = application::send;
+    relay = subscribe.apply(this::tell);
+    sender = send;
   }
 
   void send(JobRunEvent event) {

@@ -1,14 +1,12 @@
 package io.election.framework.jobs;
 
 import io.election.api.JobRunEvent;
-import io.election.api.Registration;
 import io.election.api.internal.TestKit;
 import io.election.tasks.internal.JobListeners;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /** Shows an application's listeners to the fakes of a test, which waits for them. */
-public final class StagedEvents implements TestKit.Audience {
+public final class StagedEvents {
 
   /** Limits how long a failure takes. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -20,13 +18,12 @@ public final class StagedEvents implements TestKit.Audience {
     this.listeners = listeners;
   }
 
-  @Override
-  public Registration subscribe(Consumer<JobRunEvent> listener) {
-    return listeners.subscribe(listener);
+  /** Lets a fake's listeners and these hear the same events. */
+  public void shareWith(TestKit.Jobs fake) {
+    fake.shareEventsWith(listeners::subscribe, this::send);
   }
 
-  @Override
-  public void send(JobRunEvent event) {
+  private void send(JobRunEvent event) {
     listeners.send(event);
     awaitListeners();
   }
