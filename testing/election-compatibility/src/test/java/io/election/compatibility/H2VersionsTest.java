@@ -25,6 +25,7 @@ class H2VersionsTest {
         String.join(
             File.pathSeparator,
             Hosts.classesOf("election-api").toString(),
+            Hosts.classesOf("storage-file").toString(),
             Hosts.classesOf("storage-h2").toString(),
             new Hosts(directory).resolve("h2-store", springBoot));
     Path node = directory.resolve("node");

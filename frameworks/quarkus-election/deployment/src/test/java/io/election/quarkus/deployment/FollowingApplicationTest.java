@@ -115,7 +115,8 @@ class FollowingApplicationTest {
     assertThat(refusal.contentType()).startsWith("application/problem+json");
     assertThat(refusal.header("X-Election-Leader")).isEqualTo("2");
     assertThat(refusal.jsonPath().getString("detail"))
-        .contains("Counter.count() is for the leader only", "node 2 at 127.0.0.1:7102 does");
+        .contains("Counter.count() is for the leader only", "node 2 does")
+        .doesNotContain("127.0.0.1");
 
     election.nobodyLeads();
     election.grant();
