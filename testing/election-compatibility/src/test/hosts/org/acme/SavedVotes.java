@@ -8,14 +8,18 @@ import io.election.api.store.StoreLocation;
 import java.nio.file.Path;
 import java.util.ServiceLoader;
 
-/** Saves votes in the only store on the class path, and prints the term after each restart. */
+/** Saves votes in the H2 store, and prints the term after each restart. */
 public final class SavedVotes {
 
   private SavedVotes() {}
 
   public static void main(String[] arguments) throws StoreException {
     ElectionStoreFactory stores =
-        ServiceLoader.load(ElectionStoreFactory.class).findFirst().orElseThrow();
+        ServiceLoader.load(ElectionStoreFactory.class).stream()
+            .map(ServiceLoader.Provider::get)
+            .filter(factory -> factory.name().equals("h2"))
+            .findFirst()
+            .orElseThrow();
     StoreLocation location = new StoreLocation("orders", 1, Path.of(arguments[0]));
     long term = 0;
     for (int lastTerm : new int[] {4, 5, 300}) {
