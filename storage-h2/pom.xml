@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.election</groupId>
     <artifactId>election-parent</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0</version>
   </parent>
 
   <artifactId>storage-h2</artifactId>

@@ -30,7 +30,7 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-spring-boot-starter</artifactId>
-      <version>2.0.0</version>
+      <version>3.0.0</version>
     </dependency>
     <!-- The orders and the dashboard need these two. -->
     <dependency>
@@ -44,7 +44,7 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-test</artifactId>
-      <version>2.0.0</version>
+      <version>3.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
-      <version>2.0.0</version>
+      <version>3.0.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -27,7 +27,7 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>storage-tck</artifactId>
-      <version>2.0.0</version>
+      <version>3.0.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

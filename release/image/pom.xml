@@ -5,7 +5,7 @@
   <!-- It has no parent, whose dependencies would be in the image. The script beside it runs it. -->
   <groupId>io.election</groupId>
   <artifactId>election-image</artifactId>
-  <version>2.0.0</version>
+  <version>3.0.0</version>
 
   <build>
     <plugins>

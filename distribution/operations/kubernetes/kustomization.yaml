@@ -10,4 +10,4 @@ images:
   # Where you pushed the image; docs/clusters/deploy.md tells how to build it.
   - name: election
     newName: registry.example.org/platform/election
-    newTag: 2.0.0
+    newTag: 3.0.0

@@ -28,7 +28,7 @@ spec:
       containers:
         - name: members
           # The image that the nodes have.
-          image: registry.example.org/platform/election:2.0.0
+          image: registry.example.org/platform/election:3.0.0
           # Or: members, init    or: members, remove, "4"
           # The members' secret signs the command, and is never sent.
           args: [members, add, "4=election-4.election:7101", --shared-secret-file=/etc/election/peers/secret]

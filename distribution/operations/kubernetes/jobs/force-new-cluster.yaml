@@ -28,7 +28,7 @@ spec:
       containers:
         - name: members
           # The image that the nodes have.
-          image: registry.example.org/platform/election:2.0.0
+          image: registry.example.org/platform/election:3.0.0
           args: [members, force-new-cluster, --yes-i-lose-the-other-members]
           env:
             # The pod that is left, twice: here, and in the name of its volume below.

@@ -69,7 +69,7 @@ paths:
                     leaseRemainingMs: 0
                     paused: false
                     storage: file
-                    version: 2.0.0
+                    version: 3.0.0
                     engine: raft
                     configuration: {term: 7, version: 0, committed: true}
                     impediment: null

@@ -297,7 +297,7 @@ final class FakeNode {
               .put("leaseRemainingMs", leads && !drains ? LEASE_MS - sinceHeartbeat : 0)
               .put("paused", paused)
               .put("storage", "file")
-              .put("version", "2.0.0")
+              .put("version", "3.0.0")
               .putNull("impediment");
       if (warning != null) {
         json.putArray("warnings").add(warning);
