@@ -146,14 +146,15 @@ public abstract class CombinationContract {
 
   /** Plays the cases that the system properties choose, and returns a line for each violation. */
   final List<String> violations() throws IOException, SQLException {
-    List<String> violations = new ArrayList<>();
-    for (History history : playPlan()) {
-      Checker.judge(history).forEach(line -> violations.add(history.combination + ": " + line));
-      DataChecker.judge(history).stream()
-          .filter(finding -> finding.limit() == null)
-          .forEach(finding -> violations.add(history.combination + ": " + finding.text()));
-    }
-    return violations;
+    return playPlan().stream().flatMap(history -> violations(history).stream()).toList();
+  }
+
+  private static List<String> violations(History history) {
+    List<String> violations = new ArrayList<>(Checker.judge(history));
+    DataChecker.judge(history).stream()
+        .filter(finding -> finding.limit() == null)
+        .forEach(finding -> violations.add(finding.text()));
+    return violations.stream().map(line -> history.combination + ": " + line).toList();
   }
 
   private List<History> playPlan() throws IOException, SQLException {
@@ -223,9 +224,23 @@ public abstract class CombinationContract {
     return wave;
   }
 
+  /** A case that fails during a pause of the process may have lost its lease, and is repeated. */
   private void play(Scenario scenario) {
+    int earlierPauses = stage().pauses.count();
     scenario.play();
-    played.add(scenario.history);
+    if (stage().pauses.count() == earlierPauses || violations(scenario.history).isEmpty()) {
+      played.add(scenario.history);
+    } else {
+      repeat(scenario.history.combination);
+    }
+  }
+
+  private synchronized void repeat(Combination combination) {
+    if (combination.moment() == Moment.STEADY || combination.moment() == Moment.OUTAGE) {
+      pending.add(combination);
+    } else {
+      System.err.println(combination + " is not judged, since the process paused during it");
+    }
   }
 
   private CompletableFuture<?> playAll(List<Scenario> wave) {

@@ -26,6 +26,7 @@ final class Stage implements AutoCloseable {
   final Map<String, Lane> lanes = new TreeMap<>();
   final ExecutorService threads = Executors.newCachedThreadPool();
   final LogLines log = LogLines.open();
+  final Pauses pauses = new Pauses();
 
   /** It has a lasting leader, so it shows when a stop has begun. */
   final Election lasting;
@@ -58,5 +59,6 @@ final class Stage implements AutoCloseable {
     threads.shutdownNow();
     elsewhere.close();
     log.close();
+    pauses.close();
   }
 }
