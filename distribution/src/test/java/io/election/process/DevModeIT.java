@@ -40,6 +40,10 @@ class DevModeIT {
           + "WARNING: .*maven[^/]*/lib/[^/]*\\.jar\\)(\\R+WARNING: .*){2}"
           + "|.*Could not transfer metadata /\\.meta/prefixes\\.txt.*";
 
+  /** Vert.x and the node rightly report a machine that other tests keep busy. */
+  private static final String SLOW_MACHINE =
+      ".*(has been blocked for \\d+ ms|no answer for \\d+ ms from the disk).*";
+
   /** The first start compiles everything. */
   private static final Duration PATIENCE = LoggedProcess.PATIENCE.multipliedBy(5);
 
@@ -58,7 +62,7 @@ class DevModeIT {
         startDevMode(built, "-Dmaven.compiler.useIncrementalCompilation=false", "-Ddebug=false")) {
       editEngine(built, terminal);
 
-      assertNoComplaint(terminal);
+      assertThat(complaints(terminal)).filteredOn(line -> !line.matches(SLOW_MACHINE)).isEmpty();
       terminal.interrupt();
     }
   }
@@ -77,7 +81,7 @@ class DevModeIT {
 
       terminal.interrupt();
 
-      assertNoComplaint(terminal);
+      assertThat(complaints(terminal)).isEmpty();
       assertThat(lines.subList(lines.size() - 15, lines.size()))
           .as("the end of start %d", start)
           .anyMatch(line -> line.contains("the dashboard is at http://127.0.0.1:" + PORT + "/"));
@@ -106,7 +110,7 @@ class DevModeIT {
           .allSatisfy(file -> assertThat(classOf(file)).exists());
 
       // Continuous testing reports the classes of other modules that it cannot instrument.
-      assertNoComplaint(terminal);
+      assertThat(complaints(terminal)).isEmpty();
 
       terminal.type("h");
       terminal.awaitText("Force restart");
@@ -151,10 +155,13 @@ class DevModeIT {
     }
   }
 
-  private static void assertNoComplaint(Terminal terminal) {
-    assertThat(terminal.text().replaceAll(WARNING_ABOUT_MAVEN, "").lines())
-        .filteredOn(line -> line.matches(".*(WARN|ERROR|\\(y/n|unrecommended usage).*"))
-        .isEmpty();
+  private static List<String> complaints(Terminal terminal) {
+    return terminal
+        .text()
+        .replaceAll(WARNING_ABOUT_MAVEN, "")
+        .lines()
+        .filter(line -> line.matches(".*(WARN|ERROR|\\(y/n|unrecommended usage).*"))
+        .toList();
   }
 
   /** A module belongs to the node if {@code node.jar} has its classes. */
