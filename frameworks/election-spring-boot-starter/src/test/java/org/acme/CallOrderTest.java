@@ -472,10 +472,12 @@ class CallOrderTest {
   void callWaitsOutACancelledOne() {
     // A call that can be skipped otherwise waits for a fifth of the ttl.
     start(SHORT_TTL, "election.cancelled-call-time=2s");
+    long before = System.nanoTime();
     shop.orders().take(2).blockLast();
 
     shop.call(() -> add(-1, () -> {}));
 
+    assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofSeconds(2));
     assertThat(stock()).isEqualTo(99);
   }
 
