@@ -166,7 +166,8 @@ public interface Elections {
    * @return the task's result, which may be null
    * @throws E if the task throws it
    * @throws IllegalStateException also after the task has run, if its result would work later in
-   *     another way, as a {@code Mono} or a {@code Callable} does
+   *     another way, as a {@code Mono}, a {@code Callable}, an unfinished plain {@code Future} or a
+   *     {@code ResponseEntity} with a stream does
    * @throws LockBusyException if other work holds the name
    * @throws NotLeaderException whenever {@code runExclusively} throws it
    */

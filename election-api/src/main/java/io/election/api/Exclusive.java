@@ -20,6 +20,11 @@ import java.lang.annotation.Target;
  * without the lock. Load a JPA entity only inside the lock, because one that the caller has loaded
  * may be old.
  *
+ * <p>The caller gets a copy of a returned {@code CompletionStage}. Cancelling that copy, or giving
+ * it a timeout, does not release the lock. If the return type is {@code Object}, each result is
+ * treated as in {@link Elections#callExclusively(String, ExclusiveTask)}. If it is {@code
+ * ResponseEntity<?>}, a call throws after the method has run if the entity's body would work later.
+ *
  * <p>A scheduled method is a job: each firing waits for the lock, and runs on one replica. See
  * {@link JobOptions}. A direct call waits for a busy lock for twice the ttl, or five minutes inside
  * a job; see {@link WaitAtMost}. A call inside another call of the same name shares its lock.
@@ -27,11 +32,29 @@ import java.lang.annotation.Target;
  * <p>The lock is a lease, which a long pause or an outage can end during a call. So long work
  * should ask {@link LeaderCall#mayWork}, and its writes should be {@link Fenced}.
  *
- * <p>The name never gets a lasting leader. The application does not start if it has a use of the
- * name that needs one, such as an injected {@link Election} or a job that fires more than once a
- * second. A use that shows only later fails, as {@link Elections#election} does. The start also
- * refuses a job without a job store, a lazy result such as a {@code Stream}, and a method that is
- * {@link LeaderOnly} too.
+ * <p>The name never gets a lasting leader, and a job of {@link LeaderScheduler} with that name runs
+ * under the lock. The application does not start if it has a use of the name that needs a lasting
+ * leader, such as an injected {@link Election}. A use that shows only later fails, as {@link
+ * Elections#election} does. The start also refuses these uses:
+ *
+ * <ul>
+ *   <li>The method is {@link LeaderOnly} too, is a message listener, has two locks, or returns a
+ *       lazy result such as a {@code Stream}.
+ *   <li>A job has no job store, fires more than once a second, has only an initial delay, or has
+ *       the option {@code overlap} or {@code runOnLeadership}. A job with a custom trigger logs an
+ *       error and does not run.
+ *   <li>The method's own bean calls it on {@code this}, except in Quarkus. Such a call is allowed
+ *       only if the calling method holds the same lock, the lock has no key, and the call is not in
+ *       a lambda or an inner class.
+ *   <li>In Quarkus or Jakarta EE, an override lacks the annotation, or a producer makes the object.
+ *   <li>The method is {@code save} or {@code delete} of a Spring Data repository, and a method such
+ *       as {@code saveAll} lacks the lock.
+ *   <li>The application defines its own {@link Elections} bean, other than a fake.
+ * </ul>
+ *
+ * <p>You can put this annotation, {@link Fenced} and {@link WaitAtMost} on an annotation of your
+ * own. If the method also has one of them directly, that one wins. An annotation that carries
+ * {@code Fenced} or {@code WaitAtMost} must stand on methods, and not on a class.
  *
  * @since 0.9.0
  */

@@ -21,6 +21,9 @@ import java.lang.annotation.Target;
  * annotation, or cannot be fenced. The method also needs a transaction from the framework, as by
  * {@code @Transactional}, or else {@link #innerTransactions}.
  *
+ * <p>The propagation {@code SUPPORTS} does not count as a transaction. The check locks the fence's
+ * row until the commit. That lock is shared, except on H2.
+ *
  * <p>It also counts inside an annotation of the application that stands on the method.
  */
 // A new element of LeaderOnly would break the hashCode of every compiled AnnotationLiteral.

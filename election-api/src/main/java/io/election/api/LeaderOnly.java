@@ -96,6 +96,23 @@ public @interface LeaderOnly {
      * or the start refuses it, except on a scheduled or timeout method, a message consumer, and an
      * event listener or observer that can throw to the event's publisher.
      *
+     * <p>A request or a message is recognized on the thread that handles it, and also in these
+     * places:
+     *
+     * <ul>
+     *   <li>in an {@code @Async} method that is itself {@code @LeaderOnly}, which throws to its
+     *       caller before it changes threads;
+     *   <li>in a {@code Callable} of Spring MVC, and in a {@code @LeaderOnly} {@code Mono} or
+     *       {@code Flux} of WebFlux;
+     *   <li>in Quarkus, on any thread that has the request's scope, such as that of a {@code
+     *       ManagedExecutor}, until the request ends.
+     * </ul>
+     *
+     * <p>On any other thread, a follower skips the call. It also skips a call from start-up code,
+     * even if a request or a message has caused that code to run, as with a servlet's {@code init}
+     * or the initialization of a lazy singleton. Each skip reads the stack, which takes about 0.2
+     * ms, so write {@link #SKIP} on a listener that is called very often.
+     *
      * @since 3.0
      */
     UNSTATED

@@ -22,6 +22,17 @@ import java.lang.annotation.Target;
  * IllegalArgumentException} before the body runs. {@link LockNames#each} names the same keys in
  * code.
  *
+ * <p>Shorter keys come first in that order, and keys of equal length are ordered by their text. A
+ * call may hold some of its keys for a moment before it finds another one busy. {@link
+ * LeaderCall#mayWork} is false once the call has lost any key. The metrics count one call, however
+ * many keys it has.
+ *
+ * <p>One replica has open requests for at most 2,000 keys, and further calls wait in a queue. The
+ * time in that queue does not count against the default wait, so the queue refuses such a call only
+ * if the server stops answering. The time does count against a wait that you have set, but with the
+ * default ttl the queue refuses no call before about 14 s have passed. Both refusals have the
+ * reason {@link NotLeaderException.Reason#OUTAGE}.
+ *
  * <p>The application does not start if the method also has a {@link LockKey}, or if its marks have
  * different numbers of parts.
  *

@@ -21,6 +21,13 @@ import java.lang.annotation.Target;
  * and another key is another lock. An override inherits the annotation. {@link LockEach} takes
  * several keys.
  *
+ * <p>A Kotlin value class can be a key. If it is nullable, write {@code @LockKey("value")}, and for
+ * a list write {@code @LockEach("value")}. Pass its value, and not the class, to {@link
+ * LockNames#of}.
+ *
+ * <p>Metrics do not show keys. The message of a refused call has the key's full name, with which an
+ * operator can release it.
+ *
  * <p>The application does not start if the method has several of these annotations, is a job or a
  * message listener, or does not block its caller. Nor does it if other methods use the lock without
  * a key or with another number of parts, or if the bean calls the method past its proxy.

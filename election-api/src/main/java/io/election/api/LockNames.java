@@ -69,7 +69,8 @@ public final class LockNames {
   /**
    * Returns the name with which a call takes a lock as it was before its key was added or changed.
    * A replica otherwise refuses to take one lock both with and without a key, or with different
-   * numbers of parts, because such calls do not exclude each other.
+   * numbers of parts, because such calls do not exclude each other. If no method declares the lock,
+   * its first call on each replica sets the number of parts.
    *
    * <pre>{@code
    * // Excludes the replicas whose bill(tenant) has no @LockKey yet.

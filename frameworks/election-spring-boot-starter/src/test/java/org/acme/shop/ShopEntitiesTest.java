@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs ordinary JPA programs around one lock, in one application. The first five groups follow the
- * rules of "An entity from before the lock" in {@code docs/reference/locks.md}.
+ * rules of "The five rules for entities" in {@code docs/internals/architecture.md}.
  */
 @Timeout(120)
 class ShopEntitiesTest {

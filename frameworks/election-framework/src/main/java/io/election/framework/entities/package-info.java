@@ -3,8 +3,9 @@
  * change in any version. Only {@link io.election.framework.entities.Entities} loads without a
  * provider.
  *
- * <p>Each of the five rules for Hibernate in {@code docs/reference/locks.md} has its class: {@code
- * Lookups}, {@code Assignments}, {@code OutdatedEntities}, {@code CallerViews} and {@code Writes}.
+ * <p>Each of the five rules for Hibernate in {@code docs/internals/architecture.md} has its class:
+ * {@code Lookups}, {@code Assignments}, {@code OutdatedEntities}, {@code CallerViews} and {@code
+ * Writes}.
  */
 @NullMarked
 package io.election.framework.entities;
