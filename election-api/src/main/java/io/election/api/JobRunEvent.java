@@ -7,10 +7,15 @@ import java.time.Instant;
  * listeners of {@link Elections#subscribeToJobs}. In a framework, it also publishes a Spring or CDI
  * event of the same type. Other replicas hear nothing.
  *
+ * <p>The replica of a run reports its end, once for each attempt, and at that time also the firings
+ * that the run has skipped. The leader reports missed firings, and the abandoned run of a replica
+ * that has crashed.
+ *
  * <p>The events of a replica come in order, on one thread that runs no job. A listener that blocks
- * delays later events, and one that throws is logged. Neither affects a job. Events are not stored,
- * so a crash loses those that a listener has not handled yet. Two replicas can report the same miss
- * or abandoned run. Later versions add no kind of event.
+ * delays later events, and one that throws is logged. Neither affects a job. A stopping replica
+ * waits for its listeners until {@code election.drain-timeout} has passed, and for at least a
+ * second. Events are not stored, so a crash loses those that a listener has not handled yet. Two
+ * replicas can report the same miss or abandoned run. Later versions add no kind of event.
  *
  * <p>CDI observers with {@code @ObservesAsync} run on that same thread, so a slow one delays later
  * events too.

@@ -16,6 +16,10 @@ import java.util.function.Supplier;
  * scheduler.job("bill-" + tenant).cron("0 0 5 * * ?").schedule(() -> billing.bill(tenant));
  * }</pre>
  *
+ * <p>In Spring Boot, the jobs need {@code @EnableScheduling}, and run on its {@code TaskScheduler}.
+ * Without a web server, set {@code spring.main.keep-alive=true}, or the application can exit after
+ * its start.
+ *
  * <p>Tasks are not stored, so every replica has to schedule and cancel the same jobs. On Raft, an
  * application that injects this bean must set {@code election.schedule.store}. Safe for use by any
  * thread. Later versions may add methods to this interface and to {@link Builder}.
@@ -32,7 +36,9 @@ public interface LeaderScheduler {
 
   /**
    * Ends a job on this replica, and frees its id. A run that has begun goes on. The record keeps
-   * the last run and a pause. After ten seconds, the overview only counts the job.
+   * the last run and a pause. After ten seconds, the overview only counts the job. The replica
+   * stays in the job's named election, even after its last job, until you call {@link
+   * Elections#leave}.
    *
    * @return false if no job has this id
    */

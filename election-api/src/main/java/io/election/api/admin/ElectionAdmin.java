@@ -21,6 +21,14 @@ public interface ElectionAdmin {
   /**
    * Reads the present state. A server that fails, or is silent for 2.5 s, is listed in {@link
    * Overview#problems}.
+   *
+   * <p>The overview includes jobs that only other replicas have; on Kubernetes, that needs the verb
+   * {@code list}. Such a job shows as overdue only after 11 minutes. At most 1,000 such jobs that
+   * are healthy and have no next run are listed, and the rest is reported as a problem. A job of
+   * {@code runOnce} appears if its id begins with the name of a listed election and a slash.
+   *
+   * <p>With 1,000 or more retired jobs, their count and the new jobs of other replicas may appear
+   * 30 s late. The numbers of held keys are read every 3 s.
    */
   Overview overview();
 
@@ -61,7 +69,8 @@ public interface ElectionAdmin {
    * Returns to whom the leader of an election hands over once its work has ended, as far as the
    * latest overview has seen it. The text is empty if no successor is named, and there is none
    * unless the leader drains. A replica knows of its own drain, and of a transfer that a backend
-   * has stored. The same holds for a lock, and for a key that {@link #heldKeys} has listed.
+   * has stored. The same holds for a lock, and for a key that {@link #heldKeys} has listed. On
+   * etcd, only the holder and the replica that took the request know that a key is being released.
    *
    * @since 2.0.0
    */
@@ -75,7 +84,9 @@ public interface ElectionAdmin {
   Duration drainTimeout();
 
   /**
-   * Reads the held keys of a lock. They may be personal data.
+   * Reads the held keys of a lock. They may be personal data. They include the keys that {@code
+   * runExclusively} holds on other replicas, even in other applications with the same table, etcd,
+   * namespace or cluster.
    *
    * @since 2.0.0
    */
@@ -108,6 +119,10 @@ public interface ElectionAdmin {
    * Asks the leader for one more run of a job that is not paused. It begins within a few seconds,
    * or after the present run. All requests until then, and a firing that is due then, share that
    * run.
+   *
+   * <p>If no replica has the job, the request waits. A replica that lacks the job accepts the
+   * request even if the job's timer cannot run on request, and the request then waits for the next
+   * firing.
    */
   void runNow(String job);
 

@@ -74,7 +74,8 @@ public record Overview(
    * @param key as the application wrote it. Only the holder knows a part that is stored as a digest
    * @param holder its term is the token of the hold
    * @param age how long it has been held
-   * @param isAgeExact false if the age counts from when this replica first saw the hold
+   * @param isAgeExact false if the age counts from when this replica first saw the hold. Except on
+   *     Raft, that is so for the keys of other replicas
    * @param call the method that holds it; null on any other replica than the holder
    * @param mayRelease whether this replica can release it
    * @since 2.0.0
