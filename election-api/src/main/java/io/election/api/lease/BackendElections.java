@@ -7,6 +7,10 @@ import java.util.Optional;
 /**
  * Elections that a {@link LeaseBackend} decides. Only {@link #runOnce}, {@link #runExclusively} and
  * {@link #callExclusively} block, and any thread may call the methods.
+ *
+ * <p>If the server does not answer, a leadership ends with {@link
+ * io.election.api.LossReason#LOST_MAJORITY}. If the server cannot keep up with the renewals, a
+ * client keeps the names that it has, and takes no further ones.
  */
 public interface BackendElections extends Elections {
 

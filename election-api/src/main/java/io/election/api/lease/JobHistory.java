@@ -7,6 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The latest events of one job.
  *
+ * <p>A run does not wait until its event is stored, so a crash can lose the latest events. A stop
+ * waits up to 10 seconds for them. A change by SQL leaves no event, and neither does a firing that
+ * is skipped because of a pause or a long run. If an interval job fires more than once a second,
+ * one event stands for up to an hour of successful runs. A job whose id changes begins a new
+ * history.
+ *
  * @param events the oldest first
  * @param isStored false if it has only what one replica has seen since its start
  * @param note one line that says why events may be missing; otherwise null
