@@ -35,6 +35,16 @@ import java.lang.annotation.Target;
  * {@code election-quarkus} only warns if a method with {@link OnFollower#SKIP} has a result that
  * cannot be skipped.
  *
+ * <p>A call that returns a future lasts until the future completes or is cancelled. A cancelled
+ * {@code Mono} or {@code Flux} counts as running for {@code election.cancelled-call-time}. With
+ * Spring's {@code @Async}, the lease is checked when the executor runs the method, and the call
+ * lasts until the method returns. In Quarkus, a guarded method whose {@code Uni} is chained into a
+ * job's {@code Uni} is a part of that run.
+ *
+ * <p>A Kotlin {@code suspend} function in Spring Boot is guarded like a {@code Mono}. Get {@link
+ * LeaderCall#current} before the function first suspends. If the function calls a blocking guarded
+ * method later, wrap that call in the {@code run} method of that {@code LeaderCall}.
+ *
  * <p>For three seconds after a replica enters an election, a blocking call waits until a leader is
  * known. A call on the thread that starts the application does not wait, so even the only replica
  * may skip it. Use {@link Election#runAsLeader(LeaderTask)} for work at the start.

@@ -9,11 +9,16 @@ import java.util.SortedSet;
  *
  * <pre>{@code
  * Partitions orders = elections.partitions("orders", 64);
- * orders.run((partition, ownership) -> read(partition, ownership.term()));
+ * orders.run((partition, ownership) -> read(partition, ownership.token()));
  * }</pre>
  *
  * <p>Each partition is a named election, such as {@code orders/17}: it never has two owners, and
  * its fencing token rises with each owner. Safe for use by any thread. Only {@link #close} blocks.
+ *
+ * <p>The shares differ by at most one partition. When a worker joins, the others wait until no
+ * worker has come or gone for about half a ttl, and then hand it its share. No other partition
+ * moves. When a worker stops, its partitions move once their tasks have ended. When it dies, they
+ * move once its lease has expired.
  */
 public interface Partitions extends AutoCloseable {
 
@@ -56,6 +61,11 @@ public interface Partitions extends AutoCloseable {
    * The partitions whose task has failed three times in a row on this worker. A partition stays in
    * the set until a run has lasted ten seconds longer than the last one that failed, and for a
    * while after this worker has left it to the others.
+   *
+   * <p>A task fails if it throws, if it is interrupted because its lease was not renewed in time,
+   * or if it ignores an interrupt. If a worker has several partitions and all of them fail, it
+   * leaves the group for 1 to 16 minutes. If the task fails on all workers, nothing moves, and they
+   * keep retrying.
    */
   default SortedSet<Integer> failing() {
     return Collections.emptySortedSet();

@@ -2,8 +2,8 @@ package io.election.api.internal;
 
 /**
  * The facts that are stored inside texts, because all versions share the fields of a record. Each
- * is a format that released replicas read, so none may change. {@code docs/reference/versions.md}
- * lists them.
+ * is a format that released replicas read, so none may change. {@code
+ * docs/internals/persistence-order.md} lists them.
  */
 public final class StoredTexts {
 

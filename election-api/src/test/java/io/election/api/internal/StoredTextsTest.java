@@ -38,7 +38,7 @@ class StoredTextsTest {
 
   @Test
   void manualListsEachText() {
-    assertThat(Path.of("../docs/reference/versions.md"))
+    assertThat(Path.of("../docs/internals/persistence-order.md"))
         .content(StandardCharsets.UTF_8)
         .contains(RELEASED.values());
   }
