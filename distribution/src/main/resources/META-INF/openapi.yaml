@@ -5,7 +5,9 @@ info:
   title: Election
   description: >-
     Who leads a cluster of Election nodes, what changes, and steering. Every endpoint answers from memory.
-    The fields of an answer are always all there; those that may be null say so.
+    The fields of an answer are always all there; those that may be null say so. A node answers 400 to a command with an unknown
+    field, and ignores unknown fields in the messages of other members. Of the routes below /raft/v1, a member without Quarkus
+    serves only stream and last-words, and answers 426 to the others. It answers 404 to any other route that it lacks.
     Answers to clients have the header X-Election-Cluster-Identity once the cluster's founding is committed.
     A request with another identity there, or another cluster id in X-Election-Cluster-Id, gets 421 with the reason OTHER_CLUSTER.
   license:
@@ -96,8 +98,8 @@ paths:
       summary: The same without a body.
       responses:
         "200": {description: "This node leads."}
-        "401": {description: "Who asks has to log in."}
-        "403": {description: "A page of another origin asks."}
+        "401": {description: "The caller must log in."}
+        "403": {description: "The caller is a web page of another origin."}
         "503": {description: "This node does not lead."}
     options:
       tags: [status]
@@ -125,8 +127,8 @@ paths:
       summary: The same without a body.
       responses:
         "200": {description: "This node follows a live leader."}
-        "401": {description: "Who asks has to log in."}
-        "403": {description: "A page of another origin asks."}
+        "401": {description: "The caller must log in."}
+        "403": {description: "The caller is a web page of another origin."}
         "503": {description: "This node follows nobody that it hears."}
     options:
       tags: [status]
@@ -164,9 +166,11 @@ paths:
       operationId: events
       summary: The present state and then each change, as server-sent events, for as long as the connection lasts.
       description: >-
-        Events are leader-changed, leader-lost, leadership-acquired, leadership-lost and members-changed; the id is TERM.SEQUENCE and the data
-        is an Event in JSON. A comment every 15 seconds keeps the connection alive. Whoever reads too slowly is
-        disconnected; who connects again begins with the present state.
+        The events are leader-changed, leader-lost, leadership-acquired, leadership-lost and members-changed. The id is
+        TERM.SEQUENCE, and the data is an Event in JSON. In leadership-lost, term is the term of the leadership that has ended. A
+        comment every 15 seconds keeps the connection alive. The node disconnects a slow reader. It ignores Last-Event-ID, so a
+        reader that reconnects starts with the present state. Events can be late; for example, a disconnected follower reports its
+        old leader until its election timeout.
       responses:
         "200":
           description: The stream.
@@ -195,11 +199,26 @@ paths:
       operationId: work
       summary: Tells a program beside this node when to start its work and when to stop, as server-sent events.
       description: >-
-        start comes when this node leads; its data are term, nodeId, leaderAddress and workId. stop comes when the work must end within
-        withinMs milliseconds, by a hand-over or because the lease is about to run out. The program acknowledges when
-        its work has stopped: a hand-over waits for that, or else until the last lease that the node showed has run out. A connection that ends without
-        stop is the same as stop with nothing left. For programs on the machine of the node, and for those that log in with the role
-        worker or admin; not for pages.
+        The event start comes when this node leads; its data are term, nodeId, leaderAddress and workId. The event stop comes at a
+        hand-over, or when the lease is about to run out. A program opens one stream for each leadership, and follows these rules:
+
+        1. Start the work on the event start. On the event stop, end the work within that event's withinMs. If the connection
+        breaks, end it at once.
+
+        2. When the work has ended, send DELETE /election/work/{workId}, and then close the connection. Otherwise the next
+        hand-over waits until the lease has run out.
+
+        3. If the work has failed by itself, add failedAfterMs to that request, so that the node can hand over after repeated
+        failures.
+
+        4. A frozen node sends no events, so also poll GET /election. Count its leaseRemainingMs from the time at which you sent
+        the request, and end the work before that time is over.
+
+        While no such stream is open, a crash notification can end the lease early, so the status reports a leaseRemainingMs of 0.
+        election.last-words=off turns crash notifications off.
+
+        A program on the node's machine needs no login, and any other needs the role worker or admin. A web page may not open this
+        stream, take part in elections, or use cookies.
       parameters:
         - name: leaseMs
           in: query
@@ -242,6 +261,9 @@ paths:
       tags: [steering]
       operationId: transfer
       summary: Hands leadership to one member, or to the best follower.
+      description: >-
+        The leader first waits for its running work, and then answers within about election.timeout.max. A second request during a
+        hand-over joins that hand-over.
       requestBody:
         required: false
         content:
@@ -571,7 +593,7 @@ paths:
     put:
       tags: [elections]
       operationId: stand
-      summary: Wants to lead a name, or leads it on. Repeat it each third of ttlMs.
+      summary: Enters an election, or renews the lease. Repeat it each third of ttlMs.
       parameters:
         - {$ref: "#/components/parameters/ElectionName"}
         - {$ref: "#/components/parameters/CandidateId"}
@@ -604,7 +626,7 @@ paths:
     delete:
       tags: [elections]
       operationId: giveUp
-      summary: Gives up. Stop the work before.
+      summary: Leaves the election. Stop the work first.
       parameters:
         - {$ref: "#/components/parameters/ElectionName"}
         - {$ref: "#/components/parameters/CandidateId"}
@@ -720,7 +742,7 @@ paths:
     get:
       tags: [operations]
       operationId: ready
-      summary: Whether this node can take part. Who leads has no part in it.
+      summary: Whether this node can take part in elections, whether or not it leads.
       responses:
         "200": {$ref: "#/components/responses/Health"}
         "503": {$ref: "#/components/responses/Health"}
@@ -924,7 +946,7 @@ components:
       name: name
       in: path
       required: true
-      description: 1 to 255 bytes of UTF-8, percent-encoded, slashes included.
+      description: 1 to 255 bytes of UTF-8, percent-encoded, slashes included. A name has no control characters, and is neither one dot nor two. Its last segment is not events, candidates or release. Names are compared byte by byte.
       schema: {type: string, minLength: 1}
     CandidateId:
       name: id
@@ -958,7 +980,12 @@ components:
       description: A client certificate, where the node speaks TLS.
       type: mutualTLS
     signature:
-      description: A challenge and a signature with the members' secret; see docs/reference/security.md.
+      description: >-
+        A signature with the members' secret. Take the field `challenge` from the answer to `GET /election/challenge`.
+        It is valid once, for 30 s, and only at that node, so do not go through a load balancer. Compute the
+        HMAC-SHA256 of `election-operator/1 CHALLENGE METHOD PATH`, followed by a line feed and the body. `PATH` is
+        what follows the node's URL, including the query. Send `CHALLENGE MAC` in this header, with the MAC in
+        hexadecimal. The node's answer is not signed.
       type: apiKey
       in: header
       name: X-Election-Operator
@@ -1019,7 +1046,7 @@ components:
         application/json:
           schema: {$ref: "#/components/schemas/Members"}
     MembersStay:
-      description: The members were not changed, for the reason given; with 504 the next leader has the new list or has not.
+      description: The members were not changed, and the detail says why. A change gets 409 during a hand-over or another change, and 412 if too few members would answer. After 504, the next leader may or may not have the new list.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/MembersRefusal"}
@@ -1060,7 +1087,7 @@ components:
             no leader:
               value: {status: 409, title: Conflict, detail: "node 2 does not lead, or is already handing over", leaderId: null, leaderAddress: null}
     NotHandedOver:
-      description: It did not come about; this node goes on leading, or a leader is elected anew.
+      description: The hand-over failed. This node goes on leading, or the cluster elects a new leader.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
@@ -1072,14 +1099,14 @@ components:
           schema: {$ref: "#/components/schemas/Problem"}
           example: {status: 400, title: Bad Request, detail: "\"to\" must be a whole number from 1 to 2147483647"}
     OtherPage:
-      description: A page that no member serves asks, or any page for what is for programs. Nothing has changed.
+      description: The caller is a web page that no member serves, or a web page on a route that is only for programs. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
           example: {status: 403, title: Forbidden, detail: "a page from https://example.com may not call this node; only pages that a member serves may"}
     WhoAsks:
       description: >-
-        Who asks has to log in: to steer once somebody can, to work from another machine, and to read where election.security.protect-reads is true. Or the login is
+        The caller must log in: to control a cluster that has logins, to work from another machine, or to read if election.security.protect-reads is true. Or the login is
         not accepted. Nothing has changed.
       headers:
         WWW-Authenticate:
@@ -1102,7 +1129,7 @@ components:
           schema: {$ref: "#/components/schemas/Problem"}
           example: {status: 413, title: Request Entity Too Large, detail: "the body is longer than 65536 bytes (64 KiB)"}
     UnsupportedMediaType:
-      description: The body is not said to be JSON. Nothing has changed.
+      description: The Content-Type is not JSON. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
@@ -1198,7 +1225,7 @@ components:
           items: {type: integer}
         warnings:
           type: array
-          description: Settings and states that are a risk, each with its remedy. Left out if there are none.
+          description: Problems that may do harm later, each with its remedy. Left out if there are none. They concern different logins among the members, a voter that this node cannot call, a follower's failing store, a certificate or CA that expires within 30 days and has less than a tenth of its lifetime left, two keys of one algorithm in a key store, unusable renewed credentials, clients that depend on an earlier shared secret, too many TLS clients for their ttl, and a cluster that could found itself again.
           items: {type: string}
         members:
           type: array
@@ -1294,7 +1321,7 @@ components:
       properties:
         status: {type: integer}
         title: {type: string}
-        detail: {type: string, description: "One line that names the culprit and the way out."}
+        detail: {type: string, description: "One line that names the cause and the remedy."}
         reason: {type: string, description: "NOT_READY if the successor of a transfer answers, but cannot lead at present."}
     MembersRefusal:
       type: object
@@ -1343,7 +1370,7 @@ components:
             name: {type: string}
             address: {type: string}
         token: {$ref: "#/components/schemas/TokenIfHeld"}
-        since: {type: [string, "null"], description: "By the wall clock of the leader. A hold with a token of an earlier term may be older."}
+        since: {type: [string, "null"], description: "When the holder got the name, by the wall clock of the cluster's leader. After a fail-over, it is the time at which the holder reconnected."}
         waiting: {type: integer, minimum: 0, description: "How many others want it."}
     NamedElections:
       type: object

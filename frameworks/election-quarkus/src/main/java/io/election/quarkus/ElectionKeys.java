@@ -106,10 +106,9 @@ interface ElectionKeys {
   String dataDir();
 
   /**
-   * 0 makes a witness, which never leads. 2 to 100 make a node the likely successor: the follower
-   * with the highest priority campaigns first, and gets a third of the range of timeouts as a head
-   * start. Among the other followers, one with priority 2 draws its timeout from the first half of
-   * the remaining range, and one with 3 from the first third.
+   * 0 makes the node a witness, which never leads. 2 to 100 make it the likely next leader: the
+   * follower with the highest priority campaigns first, and gets a third of the range of timeouts
+   * as a head start. Among the other followers, a higher priority also tends to campaign sooner.
    */
   @WithDefault("1")
   String priority();
@@ -154,8 +153,8 @@ interface ElectionKeys {
 
   /**
    * How long a direct call waits for a busy lock, unless it states its own wait. {@code 0s} refuses
-   * at once. A call otherwise waits twice the ttl, a fifth of it if it can be skipped, and five
-   * minutes inside a job.
+   * at once. By default a call waits twice the ttl, or five minutes inside a job. A call that can
+   * be skipped waits a fifth of the ttl.
    */
   Optional<String> callWait();
 
@@ -198,8 +197,9 @@ interface ElectionKeys {
   String control();
 
   /**
-   * The Quarkus interface that serves the page, the overview and the actions of jobs: {@code main}
-   * or {@code management}. With a management interface, {@code election.control} needs it.
+   * The Quarkus interface that serves the dashboard, the overview and the actions of jobs: {@code
+   * main} or {@code management}. It is required if the application has a management interface and
+   * sets {@code election.control}.
    */
   // Spring: unused
   Optional<String> controlInterface();
@@ -269,9 +269,9 @@ interface ElectionKeys {
     String threshold();
 
     /**
-     * How long the leader then holds back all heartbeats after each refusal, so a returning peer
-     * waits up to that long. By default, and up to 1.5 heartbeat intervals, it holds back every
-     * second one.
+     * How long the leader holds back heartbeats to such a peer after each refused connection. A
+     * peer that returns waits up to that long. By default, and with a delay of up to 1.5 heartbeat
+     * intervals, the leader holds back every second heartbeat.
      */
     // Spring: unused
     Optional<String> delay();
@@ -303,10 +303,10 @@ interface ElectionKeys {
     boolean history();
 
     /**
-     * {@code true}: a job of a named election shares the record that it would have in the default
-     * one, as a moved job must. {@code false}: another role has a job of the same id there. By
-     * default it shares the record, but the start is refused while the default election's leader
-     * uses it.
+     * Concerns a job of a named election whose id also has a record in the default election. {@code
+     * true}: the job has moved from there, and shares that record. {@code false}: the record
+     * belongs to another job. By default the job shares the record, but the start is refused while
+     * the default election's leader uses it.
      */
     Optional<String> shareFormerRecords();
 
@@ -488,8 +488,8 @@ interface ElectionKeys {
     Optional<String> certificateAuthority();
 
     /**
-     * {@code true}: {@code node.jar} serves TLS with BoringSSL, so that more clients outlast a
-     * crash. Linux only.
+     * {@code true}: {@code node.jar} serves TLS with BoringSSL, so that more clients can reconnect
+     * in time after the leader crashes. It works only on Linux.
      */
     @WithDefault("false")
     boolean nativeTls();
