@@ -1,5 +1,5 @@
 # Makes a new cluster out of one pod, when a majority of the members is gone for good. Read first what that costs:
-# docs/clusters/deploy.md
+# docs/clusters/operate.md#if-a-majority-of-the-voters-is-gone-for-good
 apiVersion: batch/v1
 kind: Job
 metadata:
