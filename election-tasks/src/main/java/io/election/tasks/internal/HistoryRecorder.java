@@ -84,6 +84,9 @@ public final class HistoryRecorder {
   /** The runs that go on here, and whose abandonment the listeners know. */
   private final Set<Claim> lost = new HashSet<>();
 
+  /** The latest run that has reached its time limit. Its lease can still be lost. */
+  private @Nullable Claim timedOut;
+
   private JobHistory seen = JobHistory.EMPTY;
   private JobEvent.@Nullable CaughtUp caughtUp;
   private @Nullable Sum sum;
@@ -155,11 +158,15 @@ public final class HistoryRecorder {
   }
 
   /** J29: ends a run at its time limit. The later end of its code changes nothing. */
-  void timedOut(JobRequest request, String cause, GuardedCall call) {
+  synchronized void timedOut(JobRequest request, Claim claim, String cause, GuardedCall call) {
+    timedOut = claim;
     ended(request, Outcome.ABANDONED, cause, call, false);
   }
 
   private void abandon(Claim claim, String cause) {
+    if (claim.equals(timedOut)) {
+      return;
+    }
     JobHistoryEvent event = abandoned(claim, null, cause);
     add(event);
     boolean runsHere = runs.values().stream().anyMatch(run -> run.claim().equals(claim));

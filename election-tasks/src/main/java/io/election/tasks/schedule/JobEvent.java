@@ -95,7 +95,12 @@ public sealed interface JobEvent {
    *
    * @param isByOperator whether its lease was still valid. The job then goes on without it
    */
-  record Lost(Claim claim, RunLease lease, boolean isByOperator) implements JobEvent {}
+  record Lost(Claim claim, RunLease lease, boolean isByOperator) implements JobEvent {
+    /** Returns whether no successor and no time limit reports the run as abandoned. */
+    public boolean isOnlyReport() {
+      return isByOperator && !lease.hasTimedOut();
+    }
+  }
 
   /** No leader has created the record, although there was time for that. */
   record LacksLeader() implements JobEvent {}

@@ -192,6 +192,10 @@ public final class RunLease {
     return run;
   }
 
+  boolean hasTimedOut() {
+    return timedOut != null;
+  }
+
   /** Returns the run that has reached its time limit, until it has its result. */
   JobEvent.@Nullable Started closing() {
     return isRunning() ? timedOut : null;

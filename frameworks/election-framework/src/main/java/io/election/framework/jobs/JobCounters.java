@@ -41,7 +41,7 @@ final class JobCounters implements JobMetrics.Runs {
       case JobEvent.Skipped firings -> skipped.addAndGet(firings.count());
       case JobEvent.Failed _ -> failed.incrementAndGet();
       case JobEvent.Abandoned _, JobEvent.Stopped _ -> abandoned.incrementAndGet();
-      case JobEvent.Lost lost when lost.isByOperator() -> abandoned.incrementAndGet();
+      case JobEvent.Lost lost when lost.isOnlyReport() -> abandoned.incrementAndGet();
       case JobEvent.TimedOut run when !run.wasAbandoned() -> abandoned.incrementAndGet();
       case JobEvent.Lost _,
           JobEvent.TimedOut _,

@@ -9,6 +9,9 @@ import io.election.api.JobMissed;
 import io.election.api.JobRunEvent;
 import io.election.api.JobSkipped;
 import io.election.api.JobSucceeded;
+import io.election.api.internal.FenceStore;
+import io.election.tasks.schedule.JobEvent;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -127,6 +130,38 @@ class RunEventsTest extends JobStage {
     only.driver.reportAbandoned(ID, run.claim);
     pass(2 * MINUTE);
 
+    assertThat(only.listener.heard).singleElement().isInstanceOf(JobAbandoned.class);
+  }
+
+  @Test
+  void timedOutRunIsHeardOnceOnItsReplicaThoughItThenLosesItsLease() {
+    JobPlan limited = HOURLY.limitedTo(10_000);
+    JobReplica leader = replica(limited);
+    nextRun(HOUR, run -> run.isFenced = true);
+    replica(limited);
+    pass(9_000);
+    leader.cutOff(MINUTE, true);
+    pass(2 * MINUTE);
+
+    assertThat(job.reports).anyMatch(JobEvent.Lost.class::isInstance);
+    assertThat(leader.listener.heard).singleElement().isInstanceOf(JobAbandoned.class);
+  }
+
+  @Test
+  void timedOutRunIsHeardOnceThoughAnOperatorThenAbandonsIt() throws SQLException {
+    JobReplica only = replica(HOURLY.limitedTo(10_000));
+    JobRun run = nextRun(HOUR, hung -> hung.isFenced = true);
+    pass(1_000);
+    // A transaction that stays open keeps the fence from being raised.
+    world.fences.check(null, world.fences.raise(FenceStore.rowOfJob(ID), 1, () -> true));
+    pass(10_000);
+    abandon();
+    only.driver.reportAbandoned(ID, run.claim);
+    pass(MINUTE);
+
+    assertThat(job.reports)
+        .anyMatch(
+            event -> event instanceof JobEvent.Lost it && it.isByOperator() && !it.isOnlyReport());
     assertThat(only.listener.heard).singleElement().isInstanceOf(JobAbandoned.class);
   }
 
