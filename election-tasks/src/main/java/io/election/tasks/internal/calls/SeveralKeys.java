@@ -270,7 +270,7 @@ public final class SeveralKeys implements LockRequest {
             "it has waited too long behind other calls of several keys"
                 + Optional.ofNullable(sets.anyLock)
                     .flatMap(lock -> lock.campaign.trouble())
-                    .map(trouble -> ", and the server fails: " + trouble)
+                    .map(_ -> ", and the server fails; the log says why")
                     .orElse("");
         return GuardedCalls.refused(description, cause, Reason.OUTAGE);
       }
