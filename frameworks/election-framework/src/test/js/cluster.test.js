@@ -20,6 +20,17 @@ test('a removed node reports no outage', () => {
   assert.deepEqual(view.members.map((member) => look(member).name), ['Unknown', 'Unknown']);
 });
 
+test('a node that this page has removed need not know it, and can be added again', () => {
+  const cluster = new Cluster();
+  cluster.answered(status(1, [1, 2, 3], 1), 0);
+  cluster.view(0);
+  cluster.removed(1, { term: 5, version: 2 });
+  cluster.answered(status(1, [1, 2, 3], 1), 1);
+  assert.equal(headline(cluster.view(1), null).text, 'Node 1 was removed');
+  cluster.answered(status(1, [1, 2, 3], 3), 2);
+  assert.equal(cluster.view(2).outsider, null);
+});
+
 test('a node that waits to be added is not called removed', () => {
   const cluster = new Cluster();
   cluster.answered(status(4, [], 0), 0);

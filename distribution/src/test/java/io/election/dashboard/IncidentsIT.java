@@ -77,6 +77,16 @@ class IncidentsIT {
   }
 
   @Test
+  void showsTheRemovalOfANodeThatNeverCampaigns() {
+    open(1);
+    page.await("all answer", page::summary, text -> text.endsWith("5 of 5 members answer"));
+
+    removeOnItsOwnPage(1);
+
+    page.await("success", page::outcome, text -> text.startsWith("Node 1 was removed."));
+  }
+
+  @Test
   void keepsWhatHappened() {
     open(1);
     page.await("all answer", page::summary, text -> text.endsWith("5 of 5 members answer"));
@@ -206,13 +216,9 @@ class IncidentsIT {
   }
 
   private void theServingNodeIsRemoved() {
-    int removed = followers().get(0);
-    open(removed);
-    page.awaitRow(removed, "Follower");
-    page.steer(removed, "remove");
-    page.answer("yes");
+    int removed = followers().getLast();
+    removeOnItsOwnPage(removed);
 
-    page.await("its removal", page::headline, ("Node " + removed + " was removed")::equals);
     assertThat(page.text("main")).doesNotContain("No answer", "went silent", "No new leader");
     String member = page.attribute("#notices a", "href");
     open(removed);
@@ -220,6 +226,14 @@ class IncidentsIT {
     nodes.remove(removed).close();
     page.open(member);
     page.await("the members", page::summary, text -> text.endsWith("4 of 4 members answer"));
+  }
+
+  private void removeOnItsOwnPage(int node) {
+    open(node);
+    page.awaitRow(node, "Follower");
+    page.steer(node, "remove");
+    page.answer("yes");
+    page.await("its removal", page::headline, ("Node " + node + " was removed")::equals);
   }
 
   private void theLeaderLosesItsMajority() {

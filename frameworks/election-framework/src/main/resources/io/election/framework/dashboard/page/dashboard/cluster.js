@@ -19,6 +19,8 @@ class Known {
   refusal = null;
   /** Whether it still answered when any node last did. Only another's answer shows that this browser is online. */
   isDirect = false;
+  /** The age of the list from which this page has removed it. A node that never campaigns does not learn of that list. */
+  removedIn = -1;
 
   answers(now) {
     return this.status !== null && this.silences < SILENT_AFTER && now - this.answeredAt < this.#freshMs();
@@ -41,7 +43,9 @@ export class Cluster {
   #listed = new Set();
 
   /** A node's own words. */
-  answered(status, at) {
+  answered(said, at) {
+    const isRemoved = age(said.configuration) < this.#of(said.nodeId).removedIn;
+    const status = isRemoved ? { ...said, members: said.members.filter(({ id }) => id !== said.nodeId) } : said;
     this.#clusterId = status.clusterId;
     if (status.isLeader) {
       // Only the latest count: a leader may shorten its leases.
@@ -59,6 +63,11 @@ export class Cluster {
    */
   silent(id, hasFailed, refusal = null) {
     Object.assign(this.#of(id), { hasFailed, refusal }).silences++;
+  }
+
+  /** The leader has answered the removal of a member with this list. */
+  removed(id, list) {
+    this.#of(id).removedIn = age(list);
   }
 
   /** Whether this page knows the members and reaches none. It then knows nothing about the cluster's state. */

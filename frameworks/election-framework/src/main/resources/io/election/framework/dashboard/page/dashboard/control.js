@@ -12,6 +12,7 @@ export class Control {
   #questions;
   #base;
   #onAct;
+  #onRemoved;
   #shown = null;
   /** Whom a person has chosen; null before that. */
   #chosen = null;
@@ -29,12 +30,14 @@ export class Control {
    * @param questions the dialogs: confirm and add
    * @param base where a member can be asked, by its id
    * @param onAct called before and after something is done
+   * @param onRemoved called with the id of a removed member, and the new list
    */
-  constructor(place, { questions, base, onAct }) {
+  constructor(place, { questions, base, onAct, onRemoved }) {
     this.#place = place;
     this.#questions = questions;
     this.#base = base;
     this.#onAct = onAct;
+    this.#onRemoved = onRemoved;
     this.#buttons = [...place.querySelectorAll('[data-action]')];
     this.#buttons.forEach((button, index) => button.addEventListener('click', () => this.#act(this.#actions[index])));
     this.#part('add').addEventListener('click', () => this.#add());
@@ -120,7 +123,7 @@ export class Control {
         const { doing, run, until, waiting } = renewed(action, this.#view, this.#base);
         this.#doing = doing;
         this.#say('plain', doing);
-        const text = await run((test) => this.#when(test));
+        const text = await run((test) => this.#when(test), this.#onRemoved);
         this.#awaited = until;
         this.#say(until === null ? 'good' : 'plain', until === null ? text : (waiting ?? doing));
       }

@@ -83,6 +83,7 @@ const control = new Control(at('control'), {
     connections.hurry();
     draw();
   },
+  onRemoved: (id, list) => cluster.removed(id, list),
 });
 
 const elections = new Elections(at('elections'), at('confirm'), baseOf, (moves) => history.add(moves));

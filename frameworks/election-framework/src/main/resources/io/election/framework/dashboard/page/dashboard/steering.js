@@ -161,13 +161,9 @@ function remove({ id, kind, leads, sight }, view, base) {
   return action('Remove', noLeader(view) ?? (voters === 0 ? 'it is the only voter' : null), {
     question: { title: `Remove ${node(id)}?`, text: `${first}${quorum(voters, view.voters)}`, yes: 'Remove', isDangerous: true },
     doing: `Removing node ${id}…`,
-    run: async (when) => {
-      if (leads) {
-        const { leaderId } = await successor(view.leader, null, base, when);
-        await change('DELETE', `${id}`, undefined, { leader: { id: leaderId, isNew: true } }, base);
-      } else {
-        await change('DELETE', `${id}`, undefined, view, base);
-      }
+    run: async (when, onRemoved) => {
+      const leader = leads ? { id: (await successor(view.leader, null, base, when)).leaderId, isNew: true } : view.leader;
+      onRemoved(id, await change('DELETE', `${id}`, undefined, { leader }, base));
     },
     until: ({ members, voters: left }) =>
       members.some((member) => member.id === id) ? null : `Node ${id} was removed. You can stop it now. ${majority(left)}`,
