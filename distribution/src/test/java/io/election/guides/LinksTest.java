@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Relative links in the project's Markdown lead to a file and a heading that exist. */
+/** Links in the project's Markdown, Javadoc and messages lead to a file and a heading. */
 class LinksTest {
 
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -23,6 +23,9 @@ class LinksTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern HTML_ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"");
   private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
+  private static final Pattern PAGE_OF_MANUAL = Pattern.compile("(docs/[\\w/-]+\\.md(#[\\w-]+)?)");
+  private static final String SOURCE =
+      ".*\\.(java|js|html|json|ya?ml|xml|properties|service|cfg|sh)";
 
   @Test
   void noLinkIsBroken() throws IOException {
@@ -34,6 +37,19 @@ class LinksTest {
 
     assertThat(pages).contains(PROJECT.resolve("README.md"));
     assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void sourcesNameOnlyPagesThatExist() throws IOException {
+    List<String> named = new ArrayList<>();
+    for (Path source : files(PROJECT, SOURCE)) {
+      if (!source.toString().contains("/src/test/")) {
+        find(PAGE_OF_MANUAL, source).forEach(named::add);
+      }
+    }
+
+    assertThat(named).isNotEmpty();
+    assertThat(broken(PROJECT.resolve("README.md"), named)).isEmpty();
   }
 
   @Test
@@ -63,23 +79,31 @@ class LinksTest {
   }
 
   private static List<Path> pages(Path directory) throws IOException {
-    List<Path> pages = new ArrayList<>();
+    return files(directory, ".*\\.md");
+  }
+
+  private static List<Path> files(Path directory, String pattern) throws IOException {
+    List<Path> found = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         String name = file.getFileName().toString();
-        if (name.endsWith(".md")) {
-          pages.add(file);
+        if (name.matches(pattern)) {
+          found.add(file);
         } else if (Files.isDirectory(file) && !name.startsWith(".") && !GENERATED.contains(name)) {
-          pages.addAll(pages(file));
+          found.addAll(files(file, pattern));
         }
       }
     }
-    return pages;
+    return found;
   }
 
   private static List<String> brokenLinks(Path page) throws IOException {
+    return broken(page, links(page));
+  }
+
+  private static List<String> broken(Path page, List<String> links) throws IOException {
     List<String> broken = new ArrayList<>();
-    for (String link : links(page)) {
+    for (String link : links) {
       String[] parts = link.split("#", 2);
       Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
       if (!Files.exists(target) || (parts.length == 2 && !anchors(target).contains(parts[1]))) {
