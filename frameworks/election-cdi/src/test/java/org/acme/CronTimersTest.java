@@ -10,10 +10,13 @@ import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timeout;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,6 +51,10 @@ class CronTimersTest {
     @Schedule(month = "1", dayOfMonth = "1", persistent = false)
     void automatic() {}
 
+    @Schedule(month = "1", dayOfMonth = "1", persistent = false)
+    @Schedule(month = "7", dayOfMonth = "1", persistent = false)
+    void several() {}
+
     @Timeout
     void created() {}
   }
@@ -59,14 +66,36 @@ class CronTimersTest {
 
   private static void fire(String method, Consumer<Mail> body, SeContainer... replicas)
       throws Exception {
+    fire(method, 1, body, replicas);
+  }
+
+  private static void fire(String method, int month, Consumer<Mail> body, SeContainer... replicas)
+      throws Exception {
     for (SeContainer replica : replicas) {
       EjbServer.timeOutUnguarded(
           replica.getBeanManager(),
           replica.select(Timers.class).get(),
           Timers.class.getDeclaredMethod(method),
-          EjbServer.timer(new ScheduleExpression().month(1).dayOfMonth(1)),
+          EjbServer.timer(new ScheduleExpression().month(month).dayOfMonth(1)),
           () -> body.accept(replica.select(Mail.class).get()));
     }
+  }
+
+  @BeforeEach
+  void reset() {
+    SENT.clear();
+  }
+
+  @Test
+  void firingThatAnotherScheduleOvertakesRunsOnce() throws Exception {
+    boolean isJulyLater = LocalDate.now(ZoneId.systemDefault()).getMonthValue() >= 7;
+    SeContainer early = replica();
+    SeContainer late = replica();
+
+    fire("several", isJulyLater ? 7 : 1, mail -> mail.send("first"), early, late);
+    fire("several", isJulyLater ? 1 : 7, mail -> mail.send("second"), early, late);
+
+    assertThat(SENT).containsExactly("first", "second");
   }
 
   @Test

@@ -24,6 +24,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -195,6 +196,19 @@ class CronTimersTest {
     @Scheduled(cron = HOURLY)
     void afterPreparing() {
       body.run();
+      once();
+    }
+
+    @Scheduled(cron = HOURLY)
+    @Scheduled(cron = "0 0,30 * * * *")
+    @Scheduled(cron = HOURLY, zone = "Europe/Paris")
+    void several() {
+      once();
+    }
+
+    @Scheduled(cron = "${cron:" + HOURLY + "}")
+    @Scheduled(fixedRate = 3_600_000)
+    void configured() {
       once();
     }
 
@@ -387,6 +401,43 @@ class CronTimersTest {
     fire("afterPreparing", early);
 
     assertThat(SENT).hasSize(2);
+  }
+
+  @Test
+  void eachScheduleOfAMethodHasItsOwnFiringsInAnyDefaultZone() {
+    TimeZone usual = TimeZone.getDefault();
+    TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+    try {
+      fire("several", early, start(contexts, Steered.class, "shop", "region=north"));
+    } finally {
+      TimeZone.setDefault(usual);
+    }
+
+    assertThat(SENT).hasSize(3);
+  }
+
+  @Test
+  void firingThatAnotherScheduleOvertakesRuns() {
+    Runnable hourly = early.getBean(Manual.class).plan("several").getFirst();
+    due = due.plusSeconds(1800);
+    late.getBean(Manual.class).plan("several").get(1).run();
+    due = due.minusSeconds(1800);
+
+    hourly.run();
+
+    assertThat(SENT).hasSize(2);
+  }
+
+  @Test
+  void changeOfTheOnlyCronScheduleRepeatsNoFiring() {
+    ApplicationContext updated =
+        start(contexts, Steered.class, "shop", "region=north", "cron=0 0,30 * * * *");
+
+    for (ApplicationContext replica : List.of(early, updated)) {
+      replica.getBean(Manual.class).plan("configured").getFirst().run();
+    }
+
+    assertThat(SENT).hasSize(1);
   }
 
   @Test

@@ -71,6 +71,11 @@ record EjbCalendar(
         .or(this::times);
   }
 
+  /** Returns the stated fields, which do not depend on a replica's default zone. */
+  String text() {
+    return String.join(" ", second, minute, hour, dayOfMonth, month, dayOfWeek, year, zone).strip();
+  }
+
   /** Returns the end of a sentence about the method, if its due times are unknown. */
   Optional<String> warning() {
     if (exactTimes().isPresent()) {
@@ -78,8 +83,7 @@ record EjbCalendar(
     }
     return Optional.of(
         " has a calendar whose due times Election cannot compute ("
-            + String.join(" ", second, minute, hour, dayOfMonth, month, dayOfWeek, year, zone)
-                .strip()
+            + text()
             + "), so "
             + (times().isPresent()
                 ? "a missed firing is not caught up, and is reported only once the job has run"

@@ -35,6 +35,10 @@ final class EjbTimers {
     return method.getAnnotationsByType(Schedule.class).length > 0;
   }
 
+  static boolean hasSeveralSchedules(Method method) {
+    return method.getAnnotationsByType(Schedule.class).length > 1;
+  }
+
   static boolean isPersistent(Object timer) {
     return timer instanceof Timer ejb && ejb.isPersistent();
   }

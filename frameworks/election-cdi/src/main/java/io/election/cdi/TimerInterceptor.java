@@ -36,12 +36,13 @@ class TimerInterceptor implements Serializable {
       return context.proceed();
     }
     Class<?> bean = CdiApplication.beanClass(context.getTarget().getClass());
-    // A method tells its schedules apart by their info.
+    // A method's only calendar is no part of the name, so that it can change in a rolling update.
     String name =
         bean.getName()
             + "#"
             + context.getMethod().getName()
-            + (calendar.info().isEmpty() ? "" : "/" + calendar.info());
+            + (calendar.info().isEmpty() ? "" : "/" + calendar.info())
+            + (EjbTimers.hasSeveralSchedules(context.getMethod()) ? " at " + calendar.text() : "");
     try (CallScope _ =
         extension.application().cronTimer(name).enter(calendar.lastDue(Instant.now()))) {
       return context.proceed();

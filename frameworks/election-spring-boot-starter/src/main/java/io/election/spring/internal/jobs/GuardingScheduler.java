@@ -50,7 +50,8 @@ final class GuardingScheduler implements TaskScheduler {
       return scheduler.schedule(jobs.watch(task), trigger);
     }
     ScheduledMethodRunnable found = TaskInspection.method(task).orElseThrow();
-    CronFirings firings = new CronFirings((CronTrigger) trigger, jobs.cronTimer(found));
+    CronTrigger cron = (CronTrigger) trigger;
+    CronFirings firings = new CronFirings(cron, jobs.cronTimer(found, cron));
     Runnable watched = jobs.watch(task);
     return scheduler.schedule(new ShownMethod(found, task, () -> firings.run(watched)), firings);
   }

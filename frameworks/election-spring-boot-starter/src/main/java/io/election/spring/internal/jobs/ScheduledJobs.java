@@ -32,11 +32,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
 
@@ -165,20 +169,27 @@ public final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable 
 
   /**
    * J27: only a singleton has a name on which all replicas agree. Several child contexts may use
-   * one name, so their timers have none.
+   * one name, so their timers have none. A method's only cron schedule is no part of the name, so
+   * that it can change in a rolling update.
    */
-  CronTimer cronTimer(ScheduledMethodRunnable task) {
+  CronTimer cronTimer(ScheduledMethodRunnable task, CronTrigger trigger) {
     Object bean = task.getTarget();
-    String method =
-        ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)).getName()
-            + "#"
-            + task.getMethod().getName();
+    Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+    String method = type.getName() + "#" + task.getMethod().getName();
+    long crons =
+        AnnotatedElementUtils.getMergedRepeatableAnnotations(
+                AopUtils.getMostSpecificMethod(task.getMethod(), type), Scheduled.class)
+            .stream()
+            .filter(each -> !each.cron().isEmpty())
+            .count();
+    String zone = TaskInspection.statedZone(trigger).map(stated -> " " + stated).orElse("");
+    String schedule = crons == 1 ? "" : " at " + trigger.getExpression() + zone;
     return application.cronTimer(
         () ->
             Stream.of(beans.getSingletonNames())
                 .filter(name -> !isChild && standsFor(beans.getSingleton(name), bean))
                 .min(Comparator.naturalOrder())
-                .map(name -> method + "/" + name));
+                .map(name -> method + "/" + name + schedule));
   }
 
   @SuppressWarnings("ReferenceEquality") // Only the same object counts.

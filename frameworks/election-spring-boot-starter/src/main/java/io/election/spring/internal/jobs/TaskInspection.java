@@ -116,8 +116,12 @@ public final class TaskInspection {
           "its zone",
           "it computes a job's due times in the scheduler's zone");
     }
-    ZoneId zone = fields(trigger, ZoneId.class).stream().findAny().orElse(clock.getZone());
-    return cron(cron, zone, owedFrom);
+    return cron(cron, statedZone(trigger).orElse(clock.getZone()), owedFrom);
+  }
+
+  /** Returns the zone of a cron trigger; empty if it follows the scheduler's clock. */
+  static Optional<ZoneId> statedZone(Trigger trigger) {
+    return fields(trigger, ZoneId.class).stream().findAny();
   }
 
   public static JobSchedule.Cron cron(CronExpression cron, ZoneId zone, Instant owedFrom) {
