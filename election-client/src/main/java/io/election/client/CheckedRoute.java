@@ -7,6 +7,8 @@ import io.election.client.NodeHttp.Answer;
 import io.election.client.internal.http.NodeJson;
 import io.election.client.internal.http.StandIn;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -50,10 +52,19 @@ record CheckedRoute(
                   + ", and may belong to another cluster; if it does, remove its address from DNS; otherwise remove the dead address"
                   + lookUp(url.getHost()).stream()
                       .findFirst()
-                      .map(first -> " " + first.getHostAddress())
+                      .map(first -> " " + first.getHostAddress() + orPreferIpv6(first, standIn))
                       .orElse("")
                   + ", use the member's own name, or give the cluster and this client a cluster id of their own"));
     }
+  }
+
+  /**
+   * On a network without IPv4, the first address of a dual-stack name is right, but never answers.
+   */
+  private static String orPreferIpv6(InetAddress first, StandIn asked) {
+    return first instanceof Inet4Address && asked.address() instanceof Inet6Address
+        ? ", start Java with -Djava.net.preferIPv6Addresses=true if this network has only IPv6"
+        : "";
   }
 
   /** Returns null if the server shows this client no status, which says nothing against it. */

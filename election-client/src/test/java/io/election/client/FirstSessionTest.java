@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.internal.ClusterIdentity;
 import io.election.api.named.Client;
@@ -18,6 +19,7 @@ import io.election.fixtures.nodes.TcpProxy;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
@@ -225,12 +227,32 @@ class FirstSessionTest {
     place(2, node);
     String alias = "http://" + MANY + ":" + port;
     assertThatThrownBy(() -> line(alias).ask(ATTACH))
-        .hasMessageContainingAll("remove the dead address 127.0.9.1", "own name", "cluster id");
+        .hasMessageContainingAll("remove the dead address 127.0.9.1", "own name", "cluster id")
+        .hasMessageNotContaining("IPv6");
 
     assertAttachesTo(OURS, line(urlOf(node)));
     assertAttachesTo(OURS, line("http://127.0.9.2:" + port));
     clusterId = "ours";
     assertAttachesTo(OURS, line(alias));
+  }
+
+  /** The IPv6 address may as well be a forgotten one, while the right node is down. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aDualStackAliasWithoutIpv4NamesTheOptionThatPutsIpv6First() throws Exception {
+    InetAddress loopback = InetAddress.ofLiteral("::1");
+    assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "there is no IPv6");
+    ScriptedNode node = leader(OURS).says(statusWith("[::1]"));
+    closedLater(new TcpProxy(loopback, port, client -> client, node.port()));
+    String alias = "http://dual-stack.test:" + port;
+
+    if (Boolean.getBoolean("java.net.preferIPv6Addresses")) {
+      assertAttachesTo(OURS, line(alias));
+    } else {
+      assertThatThrownBy(() -> line(alias).ask(ATTACH))
+          .hasMessageContaining("-Djava.net.preferIPv6Addresses=true");
+    }
+    assertAttachesTo(OURS, line("http://[::1]:" + port));
   }
 
   /** These are a member's name, a service name of all members, and a name of balancers. */
