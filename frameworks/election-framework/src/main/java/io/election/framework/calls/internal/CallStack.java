@@ -44,7 +44,9 @@ record CallStack(List<StackFrame> frames) {
           // These make the beans that all requests share.
           .or(inMethod("org\\.springframework\\..*\\.DefaultSingletonBeanRegistry", "getSingleton"))
           .or(inMethod("io\\.quarkus\\.arc\\..*\\.AbstractSharedContext", "createInstanceHandle"))
-          .or(inMethod("org\\.jboss\\.weld\\..*\\$ApplicationScoped\\w+Strategy", "get"));
+          .or(inMethod("org\\.jboss\\.weld\\..*\\$ApplicationScoped\\w+Strategy", "get"))
+          .or(inMethod("org\\.jboss\\.as\\.ejb3\\..*\\.SingletonComponent", "getComponentInstance"))
+          .or(inMethod("com\\.sun\\.ejb\\..*SingletonContainer", "instantiateSingletonInstance"));
 
   static CallStack ofThisThread() {
     return new CallStack(WALKER.walk(Stream::toList));
