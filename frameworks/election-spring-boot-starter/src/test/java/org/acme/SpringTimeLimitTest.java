@@ -18,10 +18,13 @@ import io.election.api.admin.ElectionAdmin;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
 import io.election.fixtures.servers.PostgreSql;
+import io.election.jdbc.JdbcFences;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -182,6 +185,51 @@ class SpringTimeLimitTest {
     }
   }
 
+  static class Nesting {
+    private final CompletableFuture<List<String>> refusals = new CompletableFuture<>();
+    private final Entries entries;
+    private final Elections elections;
+    private final DataSource database;
+
+    Nesting(Entries entries, Elections elections, DataSource database) {
+      this.database = database;
+      this.entries = entries;
+      this.elections = elections;
+    }
+
+    @Scheduled(fixedRateString = "24h")
+    @LeaderOnly("stock")
+    @JobOptions(id = "job", timeout = "${limit}")
+    void run() {
+      once("in time", () -> entries.underKey(1));
+      elections.runOnce("own in time", Instant.now(), this::raiseOwnFence);
+      while (!Thread.interrupted()) {
+        LockSupport.park();
+      }
+      refusals.complete(
+          List.of(
+              once("key", () -> entries.underKey(2)),
+              once("other", () -> entries.inOtherElection(3)),
+              once("own", this::raiseOwnFence)));
+    }
+
+    private void raiseOwnFence() {
+      try (JdbcFences fences = JdbcFences.on(database)) {
+        fences.raise(LeaderCall.current());
+      } catch (SQLException failure) {
+        throw new IllegalStateException(failure);
+      }
+    }
+
+    private String once(String id, Runnable task) {
+      return Unfenced.refusal(() -> elections.runOnce(id, Instant.now(), task));
+    }
+
+    List<String> refusals() {
+      return refusals.join();
+    }
+  }
+
   static class Reactive {
     @Scheduled(fixedRateString = "24h")
     @LeaderOnly("stock")
@@ -325,6 +373,20 @@ class SpringTimeLimitTest {
                     .endsWith("does not run: the run of job stock/job has reached its time limit"));
     replica.getBean(Entries.class).underKey(1);
     assertThat(server.ask("select id from entry")).as("only the direct call").isEqualTo("1");
+  }
+
+  @Test
+  void runOnceCommitsOnlyWithinTheLimitOfTheRunAroundIt() {
+    ConfigurableApplicationContext replica =
+        contexts.start(
+            Stream.concat(with(Nesting.class).stream(), Stream.of(Entries.class)).toList(),
+            keys("limit=5s"));
+
+    List<String> refusals = replica.getBean(Nesting.class).refusals();
+
+    assertThat(server.ask("select id from entry")).isEqualTo("1");
+    assertThat(refusals)
+        .allMatch(text -> text.endsWith("the run of job stock/job has reached its time limit"));
   }
 
   @Test

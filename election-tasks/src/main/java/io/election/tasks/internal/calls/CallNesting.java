@@ -144,7 +144,12 @@ public final class CallNesting {
 
   /** Returns the innermost call around the calling thread that is a job's run or a part of it. */
   static @Nullable GuardedCall job() {
-    return nearest(innermost(), List.of(CallIndex.JOB), call -> call.due().isPresent());
+    return jobFrom(innermost());
+  }
+
+  /** The same among one call and the calls around it. */
+  static @Nullable GuardedCall jobFrom(@Nullable GuardedCall innermost) {
+    return nearest(innermost, List.of(CallIndex.JOB), call -> call.due().isPresent());
   }
 
   /** Returns whether the calling thread is in any call, also a fake one. */

@@ -264,13 +264,14 @@ public final class GuardedCall extends DrainHold
   }
 
   /**
-   * J29: throws if this call has a lease of its own, and the calling thread is in a run that has
-   * reached its time limit. The fence of that lease would let the run commit.
+   * J29: throws if the calling thread is in a run that has reached its time limit, at any depth,
+   * and this call has another lease. The fence of that lease would let the run commit.
    */
   public void requireRunInTime() {
-    GuardedCall job = lease instanceof ClaimedRun ? null : CallNesting.job();
-    if (job != null && job.lease instanceof ClaimedRun run && run.hasTimedOut()) {
-      throw CallDenial.of(description, run.describeLoss(), Reason.LEASE_LOST).failure();
+    for (GuardedCall job = CallNesting.job(); job != null; job = CallNesting.jobFrom(job.outer)) {
+      if (job.lease instanceof ClaimedRun run && !run.equals(lease) && run.hasTimedOut()) {
+        throw CallDenial.of(description, run.describeLoss(), Reason.LEASE_LOST).failure();
+      }
     }
   }
 
