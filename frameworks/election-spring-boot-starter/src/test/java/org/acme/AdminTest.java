@@ -17,12 +17,16 @@ import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
 import io.election.api.json.JsonValue;
 import io.election.framework.admin.AdminRoutes;
+import io.election.layers.JobBackend;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -338,6 +342,50 @@ class AdminTest {
         .execute("ALTER TABLE election_job ALTER COLUMN paused RENAME TO other");
 
     assertThat(worker.first("jobs").get("recordUnknown").scalar()).isEqualTo(true);
+  }
+
+  static class StallingDatabase extends DriverManagerDataSource {
+    volatile CompletableFuture<Void> answers = CompletableFuture.completedFuture(null);
+
+    StallingDatabase(@Value("${url}") String url) {
+      super(url);
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+      answers.join();
+      return super.getConnection();
+    }
+  }
+
+  @Test
+  void overviewTellsOfASilentJobDatabaseBesideAnotherEngine() {
+    Replica replica =
+        new Replica(
+            contexts.start(
+                List.of(
+                    Contexts.Real.class,
+                    StallingDatabase.class,
+                    JobBackend.class,
+                    Runs.class,
+                    Work.class),
+                "url=" + url,
+                "spring.application.name=shop",
+                "election.engine=own-jobs",
+                "election.schedule.store=jdbc",
+                "election.client.ttl=60s"));
+    await("it has a record", () -> replica.admin().overview().jobs().get(0).record() != null);
+    StallingDatabase database = replica.context.getBean(StallingDatabase.class);
+
+    database.answers = new CompletableFuture<>();
+    try {
+      assertThat(CompletableFuture.supplyAsync(() -> replica.admin().overview().problems()))
+          .succeedsWithin(Duration.ofSeconds(8))
+          .isEqualTo(List.of("the job store fails: the database does not answer"));
+    } finally {
+      database.answers.complete(null);
+    }
+    await("it answers again", () -> replica.admin().overview().problems().isEmpty());
   }
 
   @Test

@@ -552,6 +552,7 @@ public final class ElectionRuntime {
                     elections,
                     used,
                     locks.meters(),
+                    hasJobsOnEngine,
                     keepsHistory,
                     drainTimeout));
   }

@@ -69,7 +69,7 @@ final class RuntimeAdmin implements ElectionAdmin {
   private final Memory memory;
   private final String login;
 
-  /** What all logins share. On Raft, the job store is another server than the engine. */
+  /** What all logins share. The job store may be another server than the engine. */
   private record Memory(
       JobCensus census, ServerWatch engine, ServerWatch database, AtomicLong nextSearchNanos) {}
 
@@ -79,6 +79,7 @@ final class RuntimeAdmin implements ElectionAdmin {
       RestartableElections named,
       UsedElections used,
       LockMeters meters,
+      boolean hasJobsOnEngine,
       boolean keepsHistory,
       Duration drainTimeout) {
     List<String> names() {
@@ -347,13 +348,13 @@ final class RuntimeAdmin implements ElectionAdmin {
   private JobAdmin jobs() {
     Running present = require(running.get());
     LeaderAdmin leaders = present.participant().leaders();
-    boolean isRaft = leaders.engine().get().equals(Engine.RAFT);
+    boolean isOnEngine = present.hasJobsOnEngine() && !leaders.engine().get().equals(Engine.RAFT);
     return new JobAdmin(
         present.jobs(),
         present.names(),
         leaders.defaultName(),
         guards.stream().flatMap(JobGuards::started).toList(),
-        small -> isRaft ? memory.database().of("the database", small) : engine(present));
+        small -> isOnEngine ? engine(present) : memory.database().of("the database", small));
   }
 
   @Override
