@@ -115,9 +115,21 @@ public final class ServerWatch {
       CompletableFuture<Object> answer = new CompletableFuture<>();
       latest = new Probe(answer.whenComplete((_, failure) -> ended(failure)), now);
       probe = latest;
-      begin(small, answer);
+      begin(() -> answerTo(small), answer);
     }
     return latest;
+  }
+
+  /** A refusal is an answer too. It would never end, and may not apply to the other readings. */
+  private static Object answerTo(Reading<?> small) throws LeaseException {
+    try {
+      return small.read();
+    } catch (LeaseException failure) {
+      if (!failure.isPermanent()) {
+        throw failure;
+      }
+      return failure;
+    }
   }
 
   private synchronized void ended(@Nullable Throwable failure) {

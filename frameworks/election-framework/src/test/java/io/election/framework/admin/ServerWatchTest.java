@@ -87,6 +87,25 @@ class ServerWatchTest {
   }
 
   @Test
+  void probeThatTheServerAlwaysRefusesBlocksNoReading() {
+    ServerWatch watch = new ServerWatch(SHORT, () -> now.addAndGet(-Awaiting.LIMIT.toNanos()));
+    ServerWatch.Server server =
+        watch.of(
+            "etcd",
+            () -> {
+              if (probes.incrementAndGet() == 2) {
+                back.complete("slow rows");
+              }
+              throw LeaseException.permanent("denied", null);
+            });
+
+    String slow = outcome(server, () -> hang(readings));
+
+    assertThat(outcome(server, () -> "rows")).isEqualTo("rows");
+    assertThat(slow).isEqualTo("slow rows");
+  }
+
+  @Test
   void causeThatNamesTheSilenceIsNotRepeated() {
     String silence = "the database does not answer: refused";
     ServerWatch.Server server =
