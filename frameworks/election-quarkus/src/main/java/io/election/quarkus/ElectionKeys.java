@@ -206,8 +206,8 @@ interface ElectionKeys {
 
   /**
    * In a framework, the name of the default election and the prefix of its jobs' ids; by default
-   * the application's name. Set it to keep two deployments of one image apart on one server. Named
-   * elections stay shared.
+   * the application's name. If you deploy one application twice on the same database or other
+   * engine, give each deployment its own name. They still share named elections and locks.
    */
   Optional<String> applicationName();
 
