@@ -2,6 +2,8 @@ package org.acme.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.acme.shop.Model.Item;
 import org.acme.shop.Model.Stamped;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +73,38 @@ abstract class FlushCases extends ShopCases {
         });
 
     assertSoldAndSeen("1, 1");
+  }
+
+  /** Hibernate runs the audit before it finds that the query needs no flush. */
+  @Test
+  void columnThatARivalWritesAfterAQueryOfAnotherTableStays() {
+    Stamped held = holdStamped();
+
+    till.run(
+        () -> {
+          held.sold++;
+          query(Item.class, "from item");
+          rival("update stamped set seen = 1, changed = now()");
+        });
+
+    assertSoldAndSeen("1, 1");
+  }
+
+  @Test
+  void queriesOfAnotherTableDoNotEachReadAChangedEntity() {
+    Stamped held = holdStamped();
+    List<String> statements = shop.unit().statements;
+
+    till.run(
+        () -> {
+          held.sold++;
+          query(Item.class, "from item");
+          statements.clear();
+          query(Item.class, "from item");
+          assertThat(statements).hasSize(1);
+        });
+
+    assertSoldAndSeen("1, 0");
   }
 
   @Test

@@ -40,6 +40,9 @@ final class Writes {
   /** The attributes that the caller and another transaction have changed, with their watches. */
   private final IdentityHashMap<Clash, BooleanSupplier> clashes = new IdentityHashMap<>();
 
+  /** What was read for the flush before a query, which Hibernate then found needless. */
+  private final Set<EntityEntry> unwritten = HeldCall.entries();
+
   Writes(HeldCall call, HeldSession held) {
     this.call = call;
     this.held = held;
@@ -52,7 +55,11 @@ final class Writes {
     return entry.getLockMode() == LockMode.WRITE
         && !type.hasCollections()
         && type.getPropertySpaces().length == 1
-        && !type.getMappedClass().isAnnotationPresent(DynamicUpdate.class);
+        && updatesAllColumns(type);
+  }
+
+  private static boolean updatesAllColumns(EntityPersister type) {
+    return !type.getMappedClass().isAnnotationPresent(DynamicUpdate.class);
   }
 
   void madeCurrent(Object entity) {
@@ -77,7 +84,11 @@ final class Writes {
         entity -> context.getEntry(entity) == null || !held.values.isChanged(entity));
   }
 
-  void beforeFlush() {
+  /** It gets the tables of the query that causes the flush; none, if they are unknown. */
+  void beforeFlush(Set<String> tables) {
+    if (!unwritten.isEmpty() && mayWrite(tables)) {
+      readUnwritten();
+    }
     List<Object> written = new ArrayList<>();
     for (Map.Entry<Object, EntityEntry> each : context.reentrantSafeEntityEntries()) {
       if (isWritten(each.getKey(), each.getValue())) {
@@ -85,12 +96,54 @@ final class Writes {
         // An entity that only looks dirty is read again before its first real change is written.
         if (isChanged(each.getKey(), each.getValue())) {
           call.own.add(each.getValue());
+          unwritten.add(each.getValue());
         }
       }
     }
     if (!written.isEmpty()) {
       call.rereading.read(written, wayOf(written), this::plan);
     }
+  }
+
+  /** Without this test, each query of a loop would read all that the loop has changed so far. */
+  private boolean mayWrite(Set<String> tables) {
+    return tables.isEmpty() || held.entitiesOf(tables).stream().anyMatch(this::causesFlush);
+  }
+
+  private boolean causesFlush(Object entity) {
+    EntityEntry entry = context.getEntry(entity);
+    return !entry.isExistsInDatabase()
+        || held.values.awaitsFlush(entity, entry)
+        || held.values.isDirty(entity, entry);
+  }
+
+  private void readUnwritten() {
+    List<Object> entities = new ArrayList<>();
+    for (Map.Entry<Object, EntityEntry> each : context.reentrantSafeEntityEntries()) {
+      EntityEntry entry = each.getValue();
+      if (unwritten.contains(entry)
+          && entry.getStatus() == Status.MANAGED
+          && updatesAllColumns(entry.getPersister())
+          && held.values.isDirty(each.getKey(), entry)) {
+        entities.add(each.getKey());
+      }
+    }
+    if (!entities.isEmpty()) {
+      call.rereading.read(entities, wayOf(entities), this::keepOtherColumns);
+    }
+  }
+
+  /** It refuses nothing: the callbacks have run, so the time of an audit looks like a clash. */
+  private void keepOtherColumns(Object entity, @Nullable Object[] row, List<Runnable> steps) {
+    for (Difference found : call.rereading.compare(entity, row, _ -> false)) {
+      if (found instanceof Old old) {
+        steps.add(() -> held.assignments.assign(entity, old, call));
+      }
+    }
+  }
+
+  void afterWrite() {
+    unwritten.clear();
   }
 
   private boolean isWritten(Object entity, EntityEntry entry) {
