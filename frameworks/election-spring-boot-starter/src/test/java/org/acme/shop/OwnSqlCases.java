@@ -167,6 +167,42 @@ abstract class OwnSqlCases extends ShopCases {
     assertSold(1);
   }
 
+  /**
+   * The entity shows no trace of the reset, so keeping the row's value would lose it, where plain
+   * Hibernate is right. Without the reset, plain Hibernate undoes the update.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void callerThatChangesAnEntityAfterItsUpdateAndALockMustRefresh(boolean resets) {
+    Runnable change =
+        () -> {
+          till.run(() -> {});
+          if (resets) {
+            item().sold = 0;
+          }
+          item().secret = "new";
+        };
+
+    assertRefused(
+        Item.class,
+        () ->
+            inTransaction(
+                () -> {
+                  item();
+                  sellBySql();
+                  change.run();
+                }));
+    inTransaction(
+        () -> {
+          Item held = item();
+          sellBySql();
+          entities.refresh(held);
+          change.run();
+        });
+
+    assertThat(rows("select sold, secret from item")).containsExactly(resets ? "0, new" : "1, new");
+  }
+
   /** Two sales would show the same values, so Election cannot accept this one. */
   @Test
   void callerThatRepeatsTheSaleOfABodyWithItsOwnTransactionMustRefresh() {
