@@ -167,6 +167,41 @@ abstract class OwnSqlCases extends ShopCases {
     assertSold(1);
   }
 
+  @Test
+  void unrelatedCallDoesNotCountASecondUpdateTwiceAfterARefresh() {
+    assertRefused(
+        Item.class,
+        () ->
+            inTransaction(
+                () -> {
+                  Item held = item();
+                  sellBySql();
+                  entities.refresh(held);
+                  sellBySql();
+                  till.run(() -> {});
+                  held.sold++;
+                }));
+
+    assertSold(0);
+  }
+
+  @Test
+  void entityLoadedAfterTheCallersUpdateIsMadeCurrent() {
+    rival("insert into item (id) values (2)");
+
+    inTransaction(
+        () -> {
+          item();
+          entities.createQuery("update item set sold = 1 where id = 1").executeUpdate();
+          Item later = find(Item.class, 2);
+          rival("update item set sold = 3 where id = 2");
+          till.run(() -> {});
+          later.sold++;
+        });
+
+    assertThat(rows("select sold from item order by id")).containsExactly("1", "4");
+  }
+
   /**
    * The entity shows no trace of the reset, so keeping the row's value would lose it, where plain
    * Hibernate is right. Without the reset, plain Hibernate undoes the update.

@@ -3,6 +3,7 @@ package io.election.framework.entities;
 import io.election.api.Registration;
 import io.election.framework.entities.Comparison.Old;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,14 @@ final class SessionWrites {
   /** What an update statement of this transaction may have changed, with the body that sent it. */
   private final Map<EntityEntry, Optional<Object>> updated = new WeakHashMap<>(0);
 
+  /** The updates noted since the session last got an entity. A loop scans the session only once. */
+  private final Set<Set<String>> noted = new HashSet<>(0);
+
+  private Optional<Object> notedBody = Optional.empty();
+
+  /** It reveals an entity that came without a load or a save, as by a cascade. */
+  private int notedSize;
+
   private final List<Watch> watches = new ArrayList<>();
 
   SessionWrites(PersistenceContext context) {
@@ -63,7 +72,12 @@ final class SessionWrites {
     return frame.getClassName().startsWith("org.hibernate.");
   }
 
+  void afterLoad() {
+    noted.clear();
+  }
+
   void afterSave(Object entity) {
+    noted.clear();
     EntityEntry entry = BODY.get() == null ? context.getEntry(entity) : null;
     if (entry != null && (!entry.isExistsInDatabase() || entry.getLockMode() == LockMode.WRITE)) {
       saved.add(entry);
@@ -74,9 +88,16 @@ final class SessionWrites {
     return saved.contains(context.getEntry(entity));
   }
 
-  void beforeUpdateOf(List<Object> entities) {
+  void beforeUpdateOf(Set<String> tables, Supplier<List<Object>> entities) {
     Optional<Object> body = Optional.ofNullable(BODY.get());
-    entities.forEach(entity -> updated.put(context.getEntry(entity), body));
+    if (!body.equals(notedBody) || context.getNumberOfManagedEntities() != notedSize) {
+      noted.clear();
+      notedBody = body;
+      notedSize = context.getNumberOfManagedEntities();
+    }
+    if (noted.add(Set.copyOf(tables))) {
+      entities.get().forEach(entity -> updated.put(context.getEntry(entity), body));
+    }
   }
 
   boolean mayBeUpdated(EntityEntry entry) {
@@ -115,6 +136,7 @@ final class SessionWrites {
 
   void afterTransaction() {
     updated.clear();
+    noted.clear();
   }
 
   void endWatches() {
