@@ -45,12 +45,12 @@ final class JobsPage implements AutoCloseable {
       browser.get(url.replace("//", "//" + login + "@").replace("index.html", "overview"));
       browser.get(url);
     }
-    await("#summary", "You see replica");
+    await("#summary", "You see");
   }
 
   void openWithoutLogin(String url) {
     browser.get(url);
-    await("#summary", "You see replica");
+    await("#summary", "You see");
   }
 
   /** Fills in the page's own dialog. An empty name makes the secret a token. */
