@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.Exclusive;
+import io.election.api.log.QueuedLogger;
 import io.election.fixtures.servers.SqlServer;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Combination.End;
@@ -11,6 +12,7 @@ import io.election.layers.calls.Combination.Entrance;
 import io.election.layers.calls.Combination.Moment;
 import io.election.layers.calls.Combination.Shape;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -239,7 +241,8 @@ public abstract class CombinationContract {
     if (combination.moment() == Moment.STEADY || combination.moment() == Moment.OUTAGE) {
       pending.add(combination);
     } else {
-      System.err.println(combination + " is not judged, since the process paused during it");
+      QueuedLogger.create()
+          .log(Level.WARNING, combination + " is not judged, since the process paused during it");
     }
   }
 
