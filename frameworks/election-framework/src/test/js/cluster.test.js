@@ -31,6 +31,15 @@ test('a node that this page has removed need not know it, and can be added again
   assert.equal(cluster.view(2).outsider, null);
 });
 
+test('a follower names the new leader before that leader has answered again', () => {
+  const cluster = new Cluster();
+  cluster.answered(status(2, [1, 2, 3], 1), 0);
+  cluster.answered({ ...status(1, [1, 2, 3], 1), term: 6, leaderId: 2 }, 1);
+  assert.equal(headline(cluster.view(1), null).text, 'Node 2 leads');
+  cluster.answered({ ...status(2, [1, 2, 3], 1), term: 6 }, 2);
+  assert.equal(cluster.view(2).leader, null);
+});
+
 test('a node that waits to be added is not called removed', () => {
   const cluster = new Cluster();
   cluster.answered(status(4, [], 0), 0);

@@ -173,6 +173,10 @@ function leaderAmong(members, witness) {
   if (own !== undefined) {
     return { id: own.id, term: own.term, sight: 'direct' };
   }
+  // The new leader's own answer may be older than its election.
+  if (members.some(({ id, sight, term }) => id === witness?.leaderId && sight === 'direct' && term < witness.term)) {
+    return { id: witness.leaderId, term: witness.term, sight: 'direct' };
+  }
   return leading.length === 0
     ? null
     : { id: leading[0].id, term: witness.term, sight: 'reported', reporter: witness.nodeId };
