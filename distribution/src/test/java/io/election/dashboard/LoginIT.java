@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -142,6 +143,7 @@ class LoginIT {
   }
 
   /** The browser finds this name on loopback, but the page takes it for another machine's. */
+  @Tag("long")
   @Test
   void aLoginCrossesOnlyATrustedNetworkInClear() {
     List<Integer> ports = Ports.consecutive(2);
@@ -166,6 +168,7 @@ class LoginIT {
     assertThat(page.leader()).isEqualTo(1);
   }
 
+  @Tag("long")
   @Test
   void whoLooksLogsInWhereReadingIsProtected() {
     page.prefer(true, true);
@@ -199,6 +202,7 @@ class LoginIT {
     assertNothingKept();
   }
 
+  @Tag("long")
   @Test
   void aValidTokenSteersOverTls() {
     CertificateAuthority authority = new CertificateAuthority("the members' CA");

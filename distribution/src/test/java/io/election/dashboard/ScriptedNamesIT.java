@@ -58,6 +58,7 @@ class ScriptedNamesIT extends ScriptedDashboard {
         .doesNotContain("shard-20");
   }
 
+  @Tag("long")
   @Test
   void findsOneOfThousandsOfNamedElections() {
     open();

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class PrometheusRulesIT {
     promtool.run(OperationsFiles.path("prometheus"), "check", "rules", "alerts.yml");
   }
 
+  @Tag("long")
   @Test
   void everyAlertFiresWhenItShouldAndNotBefore() {
     Program promtool = Program.assumeInstalled("promtool");

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with the environment that the Kubernetes manifests give to a pod. */
+@Tag("long")
 class KubernetesPodIT {
 
   @TempDir private Path directory;

@@ -17,10 +17,12 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./election run} passes on what {@code env} passes on. */
+@Tag("long")
 class RunLauncherIT {
 
   private static final List<String> SIGNALS =

@@ -20,10 +20,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example script, which has nothing but {@code curl}, and a real cluster. */
+@Tag("long")
 class ScriptIT {
 
   private static final Path SCRIPT = Path.of("../examples/shell-client/billing.sh");

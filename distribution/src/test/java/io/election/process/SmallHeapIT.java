@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** N20: a node with a small heap keeps its leader and its holders past each limit, and answers. */
+@Tag("long")
 class SmallHeapIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -100,7 +101,6 @@ class SmallHeapIT {
   }
 
   /** The usual load is a hundred clients with ten names each. */
-  @Tag("long")
   @Test
   void aClusterKeepsItsLeaderAtTenTimesTheUsualLoadAndPastEachLimit() throws Exception {
     List<Integer> ports = Ports.consecutive(3);
@@ -133,7 +133,6 @@ class SmallHeapIT {
     }
   }
 
-  @Tag("long")
   @Test
   void theHolderOfAFullTableKeepsEveryTokenThroughAHandOverAndACrash() throws Exception {
     List<Integer> ports = Ports.consecutive(3);

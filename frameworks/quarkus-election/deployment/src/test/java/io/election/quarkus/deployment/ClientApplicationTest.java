@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,6 +190,7 @@ class ClientApplicationTest {
   }
 
   /** Two of three are not the leader of the cluster, and ask that over the network. */
+  @Tag("long")
   @Test
   void eachMemberLeadsWhatItAloneWants() throws Exception {
     List<String> hosts = List.of(NETWORK + "21", NETWORK + "22", NETWORK + "23");
