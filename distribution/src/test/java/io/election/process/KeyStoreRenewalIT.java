@@ -10,6 +10,7 @@ import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpClient;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -202,7 +203,9 @@ class KeyStoreRenewalIT {
   }
 
   private void awaitWarnings(Consumer<List<String>> check) {
-    Patiently.await("the status has the warnings").untilAsserted(() -> check.accept(warnings()));
+    Patiently.await("the status has the warnings")
+        .ignoreExceptionsInstanceOf(HttpTimeoutException.class)
+        .untilAsserted(() -> check.accept(warnings()));
   }
 
   private List<String> warnings() throws IOException {
