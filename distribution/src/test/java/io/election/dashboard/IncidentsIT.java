@@ -218,6 +218,7 @@ class IncidentsIT {
   private void theServingNodeIsRemoved() {
     int removed = followers().getLast();
     removeOnItsOwnPage(removed);
+    awaitHistory(text -> text.contains("Node " + removed + " left."));
 
     assertThat(page.text("main")).doesNotContain("No answer", "went silent", "No new leader");
     String member = page.attribute("#notices a", "href");
