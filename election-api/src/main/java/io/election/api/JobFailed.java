@@ -11,8 +11,8 @@ import java.time.Instant;
  * @param attempt 1 for the first run of the firing, and one more for each retry
  * @param duration how long the run lasted
  * @param failure what the job threw, or what its future or publisher ended with
- * @param willRetry whether {@link JobOptions#retryDelay} plans another attempt. The job's next
- *     firing replaces that attempt if it comes first
+ * @param willRetry whether {@link JobOptions#retryDelay} plans another attempt. It is false if the
+ *     job's next firing is due first, because that firing replaces the attempt
  * @param at when this replica learned of it, by its wall clock
  * @since 3.0
  */

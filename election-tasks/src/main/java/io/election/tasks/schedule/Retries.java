@@ -121,6 +121,16 @@ final class Retries {
     return Optional.of(wait);
   }
 
+  /** Returns whether the retry of an attempt that fails now is due before the next firing. */
+  boolean precedesNextFiring(Claim failed, JobSchedule schedule, Instant now) {
+    boolean hasFixedRate =
+        schedule instanceof JobSchedule.Interval interval && !interval.countsFromEnd();
+    Instant next = schedule.after(hasFixedRate ? failed.due() : now);
+    return waitAfter(failed)
+        .filter(wait -> next == null || now.plus(wait).isBefore(next))
+        .isPresent();
+  }
+
   /**
    * J20: returns when the failed firing of a record is to be repeated, or null.
    *

@@ -11,11 +11,14 @@ import io.election.api.JobSkipped;
 import io.election.api.JobSucceeded;
 import io.election.api.internal.FenceStore;
 import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.JobSchedule;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Rule J30: which listener hears which event, and how often. */
 class RunEventsTest extends JobStage {
@@ -51,6 +54,26 @@ class RunEventsTest extends JobStage {
         .extracting(JobFailed::due, JobFailed::attempt, JobFailed::willRetry)
         .containsExactly(tuple(DUE, 1, true), tuple(DUE, 2, true), tuple(DUE, 3, false));
     assertThat(heard(only, JobFailed.class).getFirst().failure()).hasMessage("no stock");
+  }
+
+  static List<JobPlan> plansOfTwentySeconds() {
+    JobSchedule delay = new JobSchedule.Interval(Duration.ofSeconds(20), true, Duration.ZERO);
+    return List.of(
+        JobPlan.cron("job", 20_000), JobPlan.rate("job", 20_000), JobPlan.of("job", delay, 20_000));
+  }
+
+  @ParameterizedTest
+  @MethodSource("plansOfTwentySeconds")
+  void failureIsFinalIfTheNextFiringComesBeforeItsRetry(JobPlan plan) {
+    JobReplica only = replica(plan.retryingFailures(5, 4_000));
+    world.onRun = run -> run.fails = true;
+    pass(5 * MINUTE);
+
+    List<JobFailed> failures = heard(only, JobFailed.class);
+    assertThat(failures).filteredOn(JobFailed::willRetry).hasSizeGreaterThan(5);
+    for (int index = 1; index < failures.size(); index++) {
+      assertThat(failures.get(index - 1).willRetry()).isEqualTo(failures.get(index).attempt() > 1);
+    }
   }
 
   @Test
