@@ -46,6 +46,17 @@ class SpringVersionsTest {
     }
   }
 
+  @Test
+  void oldestSpringBootReadsOurConfigurationsWithoutActuator() throws IOException {
+    String jars = new Hosts(directory).resolve("spring-boot", "4.0.0");
+    List<String> classPath = new ArrayList<>(List.of(jars.split(File.pathSeparator)));
+    assertThat(classPath.removeIf(jar -> jar.contains("spring-boot-actuator"))).isTrue();
+    Hosts.SHARED.forEach(module -> classPath.add(Hosts.classesOf(module).toString()));
+    classPath.add(Hosts.classesOf(STARTER).toString());
+
+    assertThat(run("Configurations", classPath.stream())).contains("$Actuator");
+  }
+
   /** WildFly has this line. The program {@code Oracle} is that of {@code EntitiesPropertyTest}. */
   @Test
   void oldestHibernate() throws IOException {
