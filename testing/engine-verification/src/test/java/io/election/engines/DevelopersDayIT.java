@@ -125,7 +125,7 @@ class DevelopersDayIT {
   private String settingsOfQuarkusGuide() throws IOException {
     return Files.readString(OutsideBuild.ROOT.resolve("docs/applications/quarkus.md"))
             .replaceFirst("(?s).*?```properties\n(.*?)```.*", "$1")
-            .replaceFirst("jdbc:mariadb.*", shop.url())
+            .replaceFirst("jdbc:postgresql.*", shop.url())
         + "quarkus.http.host=127.0.0.1\nquarkus.http.test-port=0\nquarkus.http.port="
         + shop.port;
   }

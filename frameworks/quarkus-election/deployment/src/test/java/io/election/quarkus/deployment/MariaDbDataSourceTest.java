@@ -37,13 +37,13 @@ class MariaDbDataSourceTest {
       new QuarkusUnitTest()
           .withApplicationRoot(root -> root.addClasses(JobBackend.class, Shop.class))
           .setForcedDependencies(
-              List.of(
-                  Dependency.of("io.quarkus", "quarkus-agroal", Version.getVersion()),
-                  Dependency.of("io.quarkus", "quarkus-jdbc-mariadb", Version.getVersion())))
+              List.of(Dependency.of("io.quarkus", "quarkus-agroal", Version.getVersion())))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("%test.election.engine", "own-jobs")
           .overrideConfigKey("quarkus.devservices.enabled", "false")
-          .overrideConfigKey("quarkus.datasource.db-kind", "mariadb")
+          // Not every mirror has quarkus-jdbc-mariadb for our version of Quarkus.
+          .overrideConfigKey("quarkus.datasource.db-kind", "other")
+          .overrideConfigKey("quarkus.datasource.jdbc.driver", "org.mariadb.jdbc.Driver")
           .setBeforeAllCustomizer(MariaDbDataSourceTest::startServer)
           .setAfterAllCustomizer(MariaDbDataSourceTest::stopServer);
 
