@@ -87,6 +87,11 @@ class GuidesIT {
         cd "$CHECKOUT"
         """
             + INSTALL.replace("mvn", "mvn -q -B -ntp"));
+    try (Stream<Path> files = Files.walk(directory.resolve("checkout"))) {
+      assertThat(files.map(file -> file.getFileName().toString()))
+          .as("the installation runs no test")
+          .noneMatch(name -> name.startsWith("TEST-"));
+    }
   }
 
   @ParameterizedTest(name = "{0}")
