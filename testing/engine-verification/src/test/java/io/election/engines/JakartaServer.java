@@ -270,7 +270,7 @@ final class JakartaServer extends LoggedProcess {
   }
 
   String readiness() {
-    return LocalHost.page(healthPort, "/health/ready");
+    return LocalHost.page(healthPort, "/health/ready", Duration.ofMinutes(1));
   }
 
   /** Returns the lines of a thread dump that name a thread of ours. */
