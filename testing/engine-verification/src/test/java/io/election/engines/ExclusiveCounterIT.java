@@ -127,9 +127,14 @@ class ExclusiveCounterIT {
   /** It shows that the other tests would notice an overlap. */
   @Test
   void lastingLeaderLosesUpdates() throws IOException {
-    start(build(Framework.BOOT, OutsideBuild.ROOT, Variant.LEADER_ONLY));
+    Replica leader = start(build(Framework.BOOT, OutsideBuild.ROOT, Variant.LEADER_ONLY));
 
-    await("an update is lost", () -> lostUpdates() > 0);
+    await(
+        "an update is lost",
+        () -> {
+          leader.process().assertAlive();
+          return lostUpdates() > 0;
+        });
   }
 
   /** The application gets a node of its own, which has no job store. */
@@ -332,7 +337,11 @@ class ExclusiveCounterIT {
       Files.writeString(
           sources.resolve(file),
           variant == Variant.LEADER_ONLY
-              ? source.replace("Exclusive", "LeaderOnly").replaceAll("@WaitAtMost.*", "")
+              ? source
+                  .replace("Exclusive", "LeaderOnly")
+                  .replaceAll(
+                      "\\(\"stock\"\\)\\s+@WaitAtMost.*",
+                      "(value = \"stock\", onFollower = LeaderOnly.OnFollower.SKIP)")
               : source);
     }
     switch (framework) {
