@@ -27,6 +27,7 @@ public final class PublishedView implements LeadershipView {
   private final InstantSource wallClock;
   private final AtomicReference<Snapshot> snapshot;
   private volatile @Nullable Impediment stall;
+  private volatile boolean isWithdrawn;
   private volatile boolean isDraining;
   private volatile long drainLeaseUntilNanos = View.NO_LEASE;
 
@@ -94,6 +95,7 @@ public final class PublishedView implements LeadershipView {
   void withdraw(@Nullable String failure) {
     drainLeaseUntilNanos = View.NO_LEASE;
     publish(published.view().withoutLeadership(failure == null ? null : stalledBy(failure)));
+    isWithdrawn = true;
   }
 
   /**
@@ -132,7 +134,7 @@ public final class PublishedView implements LeadershipView {
   /** Why this node takes no part at present; null if it does. */
   public @Nullable Impediment impediment() {
     Impediment stalled = stall;
-    return stalled == null ? view().impediment() : stalled;
+    return stalled == null || isWithdrawn ? view().impediment() : stalled;
   }
 
   /** What was published last, or the same with its lease seen over. */

@@ -134,4 +134,14 @@ class PublishedViewTest {
     assertThat(node.shown.isLeader()).isFalse();
     assertThat(node.shown.impediment()).isEqualTo(new Impediment(Impediment.Kind.STALL, "broken"));
   }
+
+  /** The watchdog ends with the loop, so it cannot take back its last alarm. */
+  @Test
+  void stallDoesNotHideWhyTheNodeWasWithdrawn() {
+    node.shown.stalled("stuck");
+
+    node.shown.withdraw("broken");
+
+    assertThat(node.shown.impediment()).isEqualTo(new Impediment(Impediment.Kind.STALL, "broken"));
+  }
 }
