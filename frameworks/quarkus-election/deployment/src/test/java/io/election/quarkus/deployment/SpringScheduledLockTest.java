@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.election.api.Exclusive;
 import io.election.layers.JobBackend;
-import io.quarkus.builder.Version;
 import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 import jakarta.inject.Singleton;
@@ -19,13 +18,15 @@ import org.springframework.scheduling.annotation.Scheduled;
 @Tag("long")
 class SpringScheduledLockTest {
 
+  /** Not every mirror has the extension for our version of Quarkus. */
+  static final String EXTENSION_VERSION = "3.34.2";
+
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(root -> root.addClasses(JobBackend.class, Billing.class))
           .setForcedDependencies(
-              List.of(
-                  Dependency.of("io.quarkus", "quarkus-spring-scheduled", Version.getVersion())))
+              List.of(Dependency.of("io.quarkus", "quarkus-spring-scheduled", EXTENSION_VERSION)))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("%test.election.engine", "own-jobs")
           .assertException(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.LeaderOnly;
 import io.election.api.log.LogQueue;
 import io.election.layers.JobBackend;
-import io.quarkus.builder.Version;
 import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 import jakarta.inject.Inject;
@@ -30,7 +29,10 @@ class SpringScheduledWarningTest {
           .withApplicationRoot(root -> root.addClasses(JobBackend.class, Billing.class))
           .setForcedDependencies(
               List.of(
-                  Dependency.of("io.quarkus", "quarkus-spring-scheduled", Version.getVersion())))
+                  Dependency.of(
+                      "io.quarkus",
+                      "quarkus-spring-scheduled",
+                      SpringScheduledLockTest.EXTENSION_VERSION)))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("%test.election.engine", "own-jobs")
           .setLogRecordPredicate(
