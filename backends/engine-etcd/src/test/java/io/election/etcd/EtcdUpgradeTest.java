@@ -148,7 +148,8 @@ class EtcdUpgradeTest {
   /** Finds the released classes before ours. */
   private static URLClassLoader released() throws IOException {
     List<URL> path = new ArrayList<>();
-    for (String module : List.of("election-api", "election-client", "backends/engine-etcd")) {
+    for (String module :
+        List.of("election-api", "election-tasks", "election-client", "backends/engine-etcd")) {
       path.add(LastRelease.jar(module).toUri().toURL());
     }
     String ours = System.getProperty("java.class.path");
