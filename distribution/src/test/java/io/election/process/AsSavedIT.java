@@ -181,7 +181,8 @@ class AsSavedIT {
     Identity first = authority.issue("node-1", ADDRESS);
     Identity second = authority.issue("node-1", ADDRESS);
     first.write(directory, "node-1");
-    withTls(1, "-Dquarkus.tls.peers.reload-period=30ms");
+    // Quarkus starts a thread for each reload, also if a slow machine has not finished the others.
+    withTls(1, "-Dquarkus.tls.peers.reload-period=30ms", "-Dquarkus.thread-pool.max-threads=4");
 
     for (int round = 0; round < 10; round++) {
       assertThat(answered(() -> shownBy(1))).isEqualTo(first.certificate());
